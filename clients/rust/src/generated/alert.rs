@@ -3,9 +3,9 @@
 use super::*;
 
 impl Client {
-    /// Tells others that somebody takes care of an alert.
+    /// Acknowledges an alert, to show that somebody is handling it.
     ///
-    /// Nobody is notified of it any more until it ends.
+    /// No further notifications about the alert are sent until it ends.
     ///
     /// `POST /api/v1/health/alerts/{alert}/acknowledge`
     #[inline]
@@ -24,8 +24,9 @@ impl Client {
 
     /// Lists the alerts: findings that have lasted.
     ///
-    /// There is one alert for each finding, whichever node raised it. The thresholds
-    /// `alert_after_s` and `alert_ends_after_s` say how long a finding has to last, and to be gone.
+    /// There is one alert for each finding, whichever node raised it. The threshold `alert_after_s`
+    /// sets how long a finding must last to become an alert. The threshold `alert_ends_after_s`
+    /// sets how long the finding must be gone before its alert ends.
     ///
     /// `GET /api/v1/health/alerts`
     #[inline]
@@ -61,7 +62,7 @@ impl Client {
 /// The body of [`Client::alert_acknowledge`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct AlertAcknowledgeBody {
-    /// A note for others.
+    /// A note that others see with the alert.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
@@ -69,7 +70,7 @@ pub struct AlertAcknowledgeBody {
 /// The query of [`Client::alert_list`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct AlertListQuery {
-    /// Maximum number of ended alerts.
+    /// Maximum number of ended alerts to list.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended: Option<u32>,
 }
@@ -77,51 +78,52 @@ pub struct AlertListQuery {
 /// The query of [`Client::alert_watch`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct AlertWatchQuery {
-    /// Starts with the alerts that fire now, if the request has no `Last-Event-ID`.
+    /// Sends the alerts that are firing first. Ignored if the request has a `Last-Event-ID`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub include_firing: Option<bool>,
 }
 
-/// Somebody takes care of an alert.
+/// A note that somebody is taking care of an alert.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Acknowledgement {
-    /// The time, in ms since 1970.
+    /// The time of the acknowledgement, in ms since 1970.
     pub at_ms: i64,
-    /// The caller.
+    /// The caller who acknowledged the alert.
     pub by: String,
-    /// A note for others.
+    /// A note for other operators.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
 
-/// A finding that has lasted.
+/// A finding that has lasted long enough to notify people.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Alert {
-    /// Set if somebody takes care of it.
+    /// The acknowledgement; present if somebody is taking care of the alert.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub acknowledged: Option<Acknowledgement>,
     /// The time of the last change, in ms since 1970.
     pub changed_at_ms: i64,
-    /// All nodes that it has concerned so far.
+    /// All nodes that the alert has affected so far.
     #[serde(default)]
     pub concerned: Vec<String>,
     /// The time at which the alert ended, in ms since 1970.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at_ms: Option<i64>,
-    /// The finding, as it was seen last, with the worst level that it has had.
+    /// The finding as it was last seen, with the worst level that it has had.
     pub finding: Finding,
-    /// The time at which it became an alert, in ms since 1970.
+    /// The time at which the finding became an alert, in ms since 1970.
     pub fired_at_ms: i64,
-    /// Identifier: that of the finding. An alert that comes again has the same one.
+    /// The id of the alert, which is the id of its finding. An alert that fires again has the same
+    /// id.
     pub id: String,
-    /// True as long as the finding lasts, and a little longer.
+    /// True while the finding lasts, and for a short time after it has ended.
     pub is_firing: bool,
-    /// The last change that others were notified of.
+    /// The time of the last change for which notifications were sent, in ms since 1970.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notified_at_ms: Option<i64>,
-    /// The node that raised it.
+    /// The node that raised the alert.
     pub raised_by: String,
-    /// The silence because of which nobody is notified.
+    /// The id of the silence that suppresses the notifications of the alert.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub silenced_by: Option<String>,
     /// The time at which the finding was first seen (RFC 3339).
@@ -131,16 +133,16 @@ pub struct Alert {
 /// The current and the earlier alerts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Alerts {
-    /// Alerts that have ended, the last one first.
+    /// The alerts that have ended, the latest first.
     pub ended: Vec<Alert>,
-    /// The alerts that fire, the worst first.
+    /// The alerts that are firing, the worst first.
     pub firing: Vec<Alert>,
 }
 
 /// The result of a test notification.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Delivery {
-    /// The reason for which it did not take the notification; absent if it did.
+    /// The reason why the receiver did not accept the notification; absent if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
     /// The receiver, without the secret parts of its address. Receivers on one host are numbered.

@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Searches the record of changes, refusals and sign-ins, the newest first.
+    /// Searches the audit of changes, refusals and sign-ins, newest first.
     ///
     /// `GET /api/v1/access/audit`
     #[inline]
@@ -32,7 +32,7 @@ pub struct AuditListQuery {
     /// Only entries of this kind.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<AuditKind>,
-    /// Only callers whose name contains this text, in any case. `token:NAME` selects only that
+    /// Only callers whose name contains this text, ignoring case. `token:NAME` selects only that
     /// token, and `=NAME` only callers with that whole name, with or without a prefix such as
     /// `token:`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -44,8 +44,8 @@ pub struct AuditListQuery {
     /// Only this outcome, such as `ok` or `forbidden`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<String>,
-    /// Only entries with this text anywhere, in the same case: a name, an address, the id of a
-    /// request.
+    /// Only entries that contain this text, such as a name, an address or a request id.
+    /// Case-sensitive.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// Only entries from this time on: a date and time (UTC, unless it has an offset), Unix time,
@@ -141,7 +141,7 @@ pub struct AuditEntry {
     pub request_id: Option<String>,
     /// The number of the entry among the entries of the same kind and server.
     pub sequence: u64,
-    /// The surface through which the request came: `http`, `cli`, `browser`, `live`, `mcp` or
+    /// The interface through which the request came: `http`, `cli`, `browser`, `live`, `mcp` or
     /// `node`.
     pub surface: String,
     /// The requested path.
@@ -155,7 +155,7 @@ pub struct AuditEntry {
 pub enum AuditKind {
     /// A change that ran, or may have run.
     Change,
-    /// A request without the right to it, or a change that did not run.
+    /// A request that lacked the necessary rights, or a change that did not run.
     Refusal,
     /// The beginning or the end of a session.
     SignIn,

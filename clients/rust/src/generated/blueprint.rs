@@ -52,6 +52,6 @@ pub struct BlueprintInfo {
     pub name: String,
     /// The package that defines the blueprint.
     pub package: String,
-    /// One sentence about the processes that the blueprint starts.
+    /// One sentence about the actors that the blueprint starts.
     pub summary: String,
 }

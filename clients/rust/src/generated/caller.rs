@@ -17,7 +17,7 @@ impl Client {
 pub struct Caller {
     /// True if the caller presented credentials. Local callers may read without credentials.
     pub is_authenticated: bool,
-    /// The role and the scopes of a named token or of single sign-on. They narrow `role`.
+    /// The role and the scopes of a named token or of single sign-on. They restrict `role` further.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limited_to: Option<Grant>,
     /// The name that logs use for the caller.
@@ -53,6 +53,6 @@ texts! {
 pub struct Grant {
     /// The role of the token or of the person.
     pub role: TokenRole,
-    /// The tags and operations that may be called; empty for all that the role usually has.
+    /// The tags and operations that may be called; empty if the role alone decides.
     pub scopes: Vec<String>,
 }

@@ -3,14 +3,14 @@
 use super::*;
 
 impl Client {
-    /// Streams the activity of users, tools and processes on all nodes.
+    /// Streams the activity of users, components and actors on all nodes.
     ///
     /// Activity events are: mutating requests, with their caller and outcome; failures and restarts
-    /// of instrumented processes; starts of nodes; starts, moves and takeovers of children; alerts
-    /// and proposals; sandboxes; links that operators cut. They never contain bodies or
-    /// credentials. Repeated events are combined into one, and `times` counts them. Each node keeps
-    /// its last 1,000 events. `/api/v1/cluster/events?include_activity=true` combines this stream
-    /// with the cluster events that one node sees.
+    /// of instrumented actors; starts of nodes; starts, moves and takeovers of children; alerts and
+    /// proposals; sandboxes; links that operators cut. They never contain bodies or credentials.
+    /// Repeated events are combined into one, and `times` counts them. Each node keeps its last
+    /// 1,000 events. With `include_activity`, `cluster.events` combines this stream with the
+    /// cluster events that one node sees.
     ///
     /// The data of each event is `FromNode<ClusterEvent>`: see [`Event::read`](crate::Event::read).
     ///
@@ -22,10 +22,10 @@ impl Client {
 
     /// Shows the connections of this node, and why others are missing.
     ///
-    /// Lists the node's paths with their round-trip times and the data in flight. Then lists every
-    /// address that the node tries to reach without success: since when, why, and the time of the
-    /// next attempt. Last come the discovery sources and their results. To see the connections of
-    /// another node, send the request to that node.
+    /// Lists the node's connections with their round-trip times and the data in flight. Then lists
+    /// every address that the node tries to reach without success: since when, why, and the time of
+    /// the next attempt. Last come the discovery sources and their results. To see the connections
+    /// of another node, send the request to that node.
     ///
     /// `GET /api/v1/cluster/connections`
     #[inline]
@@ -33,7 +33,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/connections"))
     }
 
-    /// Shows the distribution of processes over the nodes, by type.
+    /// Shows how many actors of each type run on each node.
     ///
     /// Answered from local data, without calls to other nodes. Data about other nodes may be up to
     /// a second old; `facts_age_ms` is its age. Nodes that do not respond are listed without
@@ -54,8 +54,8 @@ impl Client {
     /// read the stream of each node to compare them. An event id consists of node, generation and
     /// event number. A client that reconnects with the last id receives all later events that the
     /// node still keeps (1,000). If events are missing in between, also after a restart, the first
-    /// event is `events_missed` and says why. An unknown node in `node` is refused with
-    /// `not_found`, because it would never have events.
+    /// event is `events_missed` and says why. An unknown `node` is refused with `not_found`,
+    /// because it would never have events.
     ///
     /// The data of each event is `ClusterEvent`: see [`Event::read`](crate::Event::read).
     ///
@@ -65,13 +65,13 @@ impl Client {
         Call::events(self, Request::get("/api/v1/cluster/events").query_of(query))
     }
 
-    /// Lists the current problems, with their duration and suggested actions.
+    /// Lists the current problems, the worst first, with next steps.
     ///
-    /// The most severe problem comes first. Each finding has a code, numbers, and operations with
-    /// their arguments filled in that show details or help. Processes of one type with the same
-    /// problem are one finding, regardless of their nodes. An empty list means that no problem was
-    /// found on the nodes in `looked_at`. For a `missing` node, only the observations of other
-    /// nodes are known.
+    /// Each finding has a code, the time for which it has lasted, and its measurements. It suggests
+    /// operations, with their arguments filled in, that show details or solve the problem. Actors
+    /// of one type with the same problem are one finding, regardless of their nodes. An empty list
+    /// means that no problem was found on the nodes in `looked_at`. For a `missing` node, only the
+    /// observations of other nodes are known.
     ///
     /// `GET /api/v1/cluster/findings`
     #[inline]
@@ -79,10 +79,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/findings").query_of(query))
     }
 
-    /// Shows the health as a whole, and of each node.
+    /// Shows the overall health, and the health of each node.
     ///
-    /// It is derived from the findings: `critical` if the whole does not work, `degraded` if a part
-    /// does not, `warning` if somebody should look, and `unknown` if a node does not answer.
+    /// The health is derived from the findings. It is `critical` if the system as a whole does not
+    /// work, `degraded` if a part does not work, `warning` if something needs attention, and
+    /// `unknown` if a node does not answer.
     ///
     /// `GET /api/v1/cluster/health`
     #[inline]
@@ -90,11 +91,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/health"))
     }
 
-    /// Shows the reachability between nodes, and their quorum verdicts.
+    /// Shows which nodes reach each other, and their quorum verdicts.
     ///
     /// Answered from local data, without calls to other nodes: the current state of this node's own
-    /// paths, and the last reports of the other nodes about theirs. If an action is necessary, the
-    /// response suggests it.
+    /// connections, and the last reports of the other nodes about theirs. If an action is
+    /// necessary, the response suggests it.
     ///
     /// `GET /api/v1/cluster/partitions`
     #[inline]
@@ -107,8 +108,8 @@ impl Client {
 
     /// Replaces the voter list of the cluster.
     ///
-    /// Use it to add or remove voters, after a split brain, or if voters are lost for good. Without
-    /// `confirm`, nothing changes, and the response shows the result that the change would have.
+    /// Use this operation to add or remove voters, after a split brain, or if voters are lost for
+    /// good. Without `confirm`, nothing changes, and the response shows what the change would do.
     /// With `confirm`, the response comes once the new voters have the log, and lists the nodes
     /// that have adopted the list. Run it on one side of a network partition only: this node cannot
     /// know if nodes that it does not see still decide by the old list.
@@ -126,11 +127,12 @@ impl Client {
         )
     }
 
-    /// Shows the round-trip times between nodes, in ms.
+    /// Shows the round-trip times between nodes.
     ///
-    /// Each node reports its own paths, with the time of the last ping that was answered. Nodes
-    /// ping each other about twice a second. Paths without a reply yet are omitted. The two ends of
-    /// a path measure independently.
+    /// Each node reports its own connections, with the round-trip time in ms of the last ping that
+    /// was answered. Nodes ping each other about twice a second. Connections without a reply yet
+    /// are omitted. The two ends of a connection measure independently. Filter the list on a large
+    /// cluster: 1,000 nodes report a million rows.
     ///
     /// `GET /api/v1/cluster/round-trips`
     #[inline]
@@ -141,7 +143,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/round-trips").query_of(query))
     }
 
-    /// Selects the cluster that answers the requests to this node: real or simulated.
+    /// Sends this node's requests to the real or the simulated cluster.
     ///
     /// Both clusters keep running, and switching loses nothing. In the mode `simulated`, which
     /// requires a simulated cluster, a simulated node answers the operations. Some requests always
@@ -158,7 +160,7 @@ impl Client {
         )
     }
 
-    /// Shows the cluster that answers the requests to this node: real or simulated.
+    /// Shows whether the real or the simulated cluster answers requests.
     ///
     /// `GET /api/v1/cluster/mode`
     #[inline]
@@ -174,7 +176,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/status"))
     }
 
-    /// Shows the nodes of the cluster and the connections between them.
+    /// Lists the nodes of the cluster, and the connections between them.
     ///
     /// Answered from local data, without calls to other nodes. Data about other nodes may be up to
     /// a second old; `facts_age_ms` is its age. For a large cluster, use `links=broken`: 1,000
@@ -198,8 +200,8 @@ pub struct ClusterActivityQuery {
     /// Only the activity of this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Starts with events since this time (RFC 3339, UTC). Ignored if the request has a
-    /// `Last-Event-ID`.
+    /// Starts with the events since this time, such as `2026-11-24 09:00` (UTC) or `10m`. Ignored
+    /// if the request has a `Last-Event-ID`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
     /// Starts with this many of the last events of each node, if neither `since` nor
@@ -211,7 +213,7 @@ pub struct ClusterActivityQuery {
 /// The query of [`Client::cluster_distribution`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClusterDistributionQuery {
-    /// Includes the nodes' internal processes in totals, shares and skew.
+    /// Includes Arsenal's internal actors in the totals, the shares and the skew.
     #[serde(default, skip_serializing_if = "is_default")]
     pub include_internal: bool,
 }
@@ -226,11 +228,11 @@ pub struct ClusterEventsQuery {
     /// the node that reports them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Starts with this many of the last events, if the request has no `Last-Event-ID`.
+    /// Number of past events to send first. Ignored if the request has a `Last-Event-ID`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replay: Option<u32>,
-    /// Includes the activity of users, tools and processes on all nodes, as in
-    /// `/api/v1/cluster/activity`.
+    /// Includes the activity of users, components and actors on all nodes, as `cluster.activity`
+    /// streams it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub include_activity: bool,
 }
@@ -238,7 +240,8 @@ pub struct ClusterEventsQuery {
 /// The query of [`Client::cluster_findings`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClusterFindingsQuery {
-    /// The problems at this moment of the last 15 minutes (RFC 3339). By default, those of now.
+    /// Shows the problems as they were at this time, at most 15 minutes ago, such as `5m` or
+    /// `2027-01-05 09:30`. By default, the current problems.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
 }
@@ -255,7 +258,7 @@ pub struct ClusterPartitionsQuery {
 /// The body of [`Client::cluster_resolve_partition`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClusterResolvePartitionBody {
-    /// Applies the change. Without it, the response only shows the result.
+    /// Applies the change. Without this, the response only shows what the change would do.
     #[serde(default, skip_serializing_if = "is_default")]
     pub confirm: bool,
     /// Applies the change only if the new list gets this version: the `after.version` of an earlier
@@ -269,11 +272,10 @@ pub struct ClusterResolvePartitionBody {
 /// The query of [`Client::cluster_round_trips`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClusterRoundTripsQuery {
-    /// Only the paths of this node.
+    /// Only the connections of this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Only paths with at least this round-trip time, in ms. Without a limit, 1,000 nodes report a
-    /// million paths.
+    /// Only connections with at least this round-trip time, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub min_ms: Option<u32>,
 }
@@ -291,15 +293,16 @@ pub struct ClusterSetModeBody {
 /// The query of [`Client::cluster_topology`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClusterTopologyQuery {
-    /// Counts the processes of each node by type.
+    /// Counts the actors of each node by type.
     #[serde(default, skip_serializing_if = "is_default")]
     pub include_processes: bool,
     /// The connections to list. `broken` lists only connections without replies, and omits
-    /// `registry` from all nodes. Links without a connection are not listed: see
-    /// `/api/v1/cluster/partitions?pairs=broken`.
+    /// `registry` from all nodes. Links without a connection are not listed: `cluster.partitions`
+    /// shows them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub links: Option<LinkSelection>,
-    /// The cluster at this moment of the last 15 minutes (RFC 3339). By default, now.
+    /// Shows the cluster as it was at this time, at most 15 minutes ago, such as `5m` or
+    /// `2027-01-05 09:30`. By default, the current state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
 }
@@ -383,7 +386,7 @@ pub struct Connections {
     pub malformed: u64,
     /// The node that answered.
     pub node: String,
-    /// Its paths to other nodes, by name.
+    /// The node's paths (two-way connections) to other nodes, sorted by name.
     pub paths: Vec<PathInfo>,
     /// Number of rejected connections and datagrams since the node started, by reason.
     pub refused: Refusals,
@@ -509,21 +512,21 @@ texts! {
     }
 }
 
-/// The distribution of a cluster's processes over its nodes.
+/// The distribution of a cluster's actors over its nodes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Distribution {
     /// The load of the busiest node, divided by the mean of the nodes that report their load: 1 if
     /// all nodes are equally busy. Absent if no node is busy.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub busy_skew: Option<f64>,
-    /// All members, including those that run no processes or are gone.
+    /// All members, including those that run no actors or are gone.
     pub nodes: Vec<NodeLoad>,
-    /// The largest number of processes on one node, divided by the mean of the nodes that answer: 1
-    /// if all nodes run the same number. Absent if there are no processes.
+    /// The largest number of actors on one node, divided by the mean of the nodes that answer: 1 if
+    /// all nodes run the same number. Absent if there are no actors.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skew: Option<f64>,
-    /// Number of processes on all nodes that answer. Arsenal's internal processes count here, in
-    /// shares, in skew and among the types only if they are requested.
+    /// Number of actors on all nodes that answer. Arsenal's internal actors count here, in shares,
+    /// in skew and among the types only if they are requested.
     pub total: u64,
     /// All reported types, the most frequent first.
     pub types: Vec<TypeSpread>,
@@ -620,21 +623,21 @@ pub struct GoneMember {
     pub status: NodeStatus,
 }
 
-/// A reason for which something is not healthy.
+/// A reason why a node or the cluster is not healthy.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct HealthReason {
     /// The id of the finding.
     pub finding: String,
-    /// Its severity.
+    /// The severity of the finding.
     pub level: FindingLevel,
-    /// Its short description.
+    /// A short description of the finding.
     pub summary: String,
 }
 
 /// A selection of the links between live nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkSelection {
-    /// All links: half a million for 1,000 nodes.
+    /// All links. A cluster of 1,000 nodes has half a million.
     All,
     /// Only links on which a node does not reach the other one, or gets no answer.
     Broken,
@@ -651,8 +654,9 @@ texts! {
 pub struct Look {
     /// The reachability.
     pub sight: Sight,
-    /// The time since which it holds (RFC 3339). For the node that answered it is measured; for
-    /// other nodes it is the time at which that node received their report. Absent if unknown.
+    /// The time of the last change of the reachability (RFC 3339). For the node that answered, it
+    /// is measured; for other nodes, it is the time at which that node received their report.
+    /// Absent if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
 }
@@ -660,14 +664,14 @@ pub struct Look {
 /// The scope of a check for problems.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LookedAt {
-    /// Nodes that did not answer. Problems of their processes are not known.
+    /// Nodes that did not answer. The problems of their actors are not known.
     pub missing: Vec<String>,
     /// Number of nodes that answered.
     pub nodes: u64,
-    /// What could not be judged, and how to change that.
+    /// The things that could not be checked, and how to change that.
     #[serde(default, skip_serializing_if = "is_default")]
     pub not_judged: Vec<NotJudged>,
-    /// Number of processes on these nodes.
+    /// Number of actors on these nodes.
     pub processes: u64,
     /// Number of sandboxes that these nodes own.
     pub sandboxes: u64,
@@ -676,7 +680,7 @@ pub struct LookedAt {
     pub unlisted: Option<u64>,
 }
 
-/// The processes of one node.
+/// The actors of one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NodeLoad {
     /// Age of the counts in ms.
@@ -684,15 +688,15 @@ pub struct NodeLoad {
     pub facts_age_ms: Option<u64>,
     /// The node.
     pub node: String,
-    /// The number of its processes, their types, and the thread time that they use. Arsenal's
-    /// internal processes count only if they are requested. Absent if the node does not answer.
+    /// The number of the node's actors, their types, and the thread time that they use. Arsenal's
+    /// internal actors count only if they are requested. Absent if the node does not answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub processes: Option<ProcessCounts>,
-    /// The role of the node in quorum decisions. An observer runs processes like any other node.
+    /// The role of the node in quorum decisions. An observer runs actors like any other node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub role: Option<Role>,
-    /// The node's share of all processes, from 0 to 1; absent if the node does not answer or there
-    /// are no processes.
+    /// The node's share of all actors, from 0 to 1; absent if the node does not answer or there are
+    /// no actors.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share: Option<f64>,
     /// The status of the node, as the node that answered sees it. Only nodes that answer (`up`,
@@ -720,14 +724,14 @@ pub struct NodeVerdict {
     pub voters_version: u64,
 }
 
-/// Something about which there can be no findings, because it is not measured.
+/// Something that cannot be checked for problems, because it is not measured.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NotJudged {
-    /// The step that would measure them.
+    /// The step that would let Arsenal check it.
     pub advice: String,
-    /// Their number; 0 if none was seen at all.
+    /// Number of such things; 0 if none was seen at all.
     pub count: u64,
-    /// Short description.
+    /// A short description of what is not checked.
     pub summary: String,
     /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
     pub what: String,
@@ -787,7 +791,7 @@ pub struct Partitions {
     pub voters_version: u64,
 }
 
-/// A path that is up.
+/// A working path: the connection to another node, in both directions.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PathInfo {
     /// The address at which that node serves other nodes.
@@ -851,7 +855,7 @@ pub struct RefusedConnections {
     /// The other end knows the secret, but belongs to a cluster with another name.
     #[serde(default)]
     pub other_cluster: u64,
-    /// The other end left again without proving that it knows the secret of this cluster, and no
+    /// The other end disconnected without proving that it knows the secret of this cluster, and no
     /// node with its name has proved it since.
     pub other_secret: u64,
     /// A newer incarnation of the node is connected. This is usual when a node restarts.
@@ -886,8 +890,8 @@ pub struct Resolution {
     pub deciding_side: Option<PartitionSide>,
     /// The effects of the change, as text.
     pub effects: Vec<String>,
-    /// True if the new voters have the log and decide. If false, this is a plan: send the same
-    /// request with `confirm: true`.
+    /// True if the new voters have taken over. If false, this is a plan: to apply it, send the same
+    /// request with `confirm`.
     pub is_done: bool,
     /// True if this node keeps the list across restarts; absent in a plan.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -939,21 +943,20 @@ pub struct Topology {
     pub updated_at: String,
 }
 
-/// The distribution of the processes of one type.
+/// The distribution of the actors of one type.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TypeSpread {
-    /// The thread time that the processes used recently, divided by wall time, for each node that
-    /// reports it: 1 is one thread all the time.
+    /// The thread time that the actors used recently, divided by wall time, for each node that
+    /// reports it: 1 means that they keep one thread fully busy.
     pub busy: BTreeMap<String, f64>,
     /// The largest of these values, divided by their mean; absent if all are zero.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub busy_skew: Option<f64>,
-    /// Number of processes on each node that answers; zero if a node reports none.
+    /// Number of actors on each node that answers; zero if a node reports none.
     pub nodes: BTreeMap<String, u64>,
     /// The largest number on one node, divided by the mean of the nodes that answer.
     pub skew: f64,
-    /// Number of processes of the type. A node reports at most 50 types, so rare ones may be
-    /// missing.
+    /// Number of actors of the type. A node reports at most 50 types, so rare ones may be missing.
     pub total: u64,
     /// The type.
     #[serde(rename = "type")]

@@ -3,9 +3,10 @@
 use super::*;
 
 impl Client {
-    /// Lists the differences from a saved description (`-f FILE`) to a cluster.
+    /// Checks a cluster against a saved description.
     ///
-    /// The body is an answer of `clusters.describe`. Nothing is changed.
+    /// The body is an answer of `clusters.describe`; the command line reads it with `-f FILE`. The
+    /// response lists the differences. Nothing is changed.
     ///
     /// `POST /api/v1/clusters/differences`
     #[inline]
@@ -24,8 +25,8 @@ impl Client {
 
     /// Lists the differences between two clusters.
     ///
-    /// It compares versions, operations, blueprints, thresholds, rules, children, groups, the
-    /// number of voters, and settings.
+    /// The comparison covers versions, operations, blueprints, thresholds, rules, children, groups,
+    /// the number of voters, and settings.
     ///
     /// `GET /api/v1/clusters/{from}/differences/{to}`
     #[inline]
@@ -44,7 +45,7 @@ impl Client {
         )
     }
 
-    /// Describes what a cluster is made of, as a file for `clusters.check`.
+    /// Exports a description of a cluster, for `clusters.check`.
     ///
     /// `GET /api/v1/clusters/description`
     #[inline]
@@ -57,8 +58,8 @@ impl Client {
 
     /// Lists the differences between the nodes of this cluster.
     ///
-    /// It compares the version, the operations, the blueprints and the settings of each node with
-    /// those of most nodes.
+    /// The version, the operations, the blueprints and the settings of each node are compared with
+    /// those that most nodes have.
     ///
     /// `GET /api/v1/clusters/drift`
     #[inline]
@@ -66,7 +67,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/clusters/drift").query_of(query))
     }
 
-    /// Exports tracing sessions of several clusters as one file for Perfetto and Chrome.
+    /// Exports the traces of several clusters for Perfetto and Chrome.
+    ///
+    /// The tracing sessions are joined in one file.
     ///
     /// `GET /api/v1/clusters/trace/export`
     #[inline]
@@ -77,9 +80,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/clusters/trace/export").query_of(query))
     }
 
-    /// Lists the problems of all clusters, the worst first.
+    /// Lists the problems of all clusters in the fleet, the worst first.
     ///
-    /// Send the `next` requests of a finding with its `cluster` in the header `Arsenal-Cluster`.
+    /// To run a step from the `next` of a finding, choose the finding's `cluster` with `--cluster`
+    /// or the header `Arsenal-Cluster`. A cluster that does not answer in time is shown with its
+    /// result of the last 10 s.
     ///
     /// `GET /api/v1/clusters/findings`
     #[inline]
@@ -90,10 +95,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/clusters/findings").query_of(query))
     }
 
-    /// Lists this cluster and the others that this node knows.
+    /// Lists the fleet: this cluster and the others that this node knows.
     ///
-    /// All clusters are asked at the same time, and each has 2 s to answer. Reading other clusters
-    /// needs credentials, even from the machine of this node.
+    /// All clusters are asked at the same time, and each has 2 s to answer. A cluster that does not
+    /// answer in time is shown with its result of the last 10 s. Reading other clusters needs
+    /// credentials, even from the machine of this node.
     ///
     /// `GET /api/v1/clusters`
     #[inline]
@@ -101,9 +107,10 @@ impl Client {
         Call::json(self, Request::get("/api/v1/clusters").query_of(query))
     }
 
-    /// Merges profiles of several clusters into one, which this node keeps.
+    /// Merges the profiles of several clusters into one profile.
     ///
-    /// Each stack begins with its cluster. The other clusters are only read.
+    /// This node keeps the merged profile. Each stack begins with its cluster. The other clusters
+    /// are only read.
     ///
     /// `POST /api/v1/clusters/profiles`
     #[inline]
@@ -117,7 +124,7 @@ impl Client {
         )
     }
 
-    /// Shows the settings of this node that comparisons look at.
+    /// Shows the settings of this node that are used in comparisons.
     ///
     /// `GET /api/v1/clusters/settings`
     #[inline]
@@ -125,7 +132,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/clusters/settings"))
     }
 
-    /// Shows tracing sessions of several clusters as one.
+    /// Shows the tracing sessions of several clusters as one trace.
     ///
     /// If a handler has called another cluster with its `traceparent`, the message there appears as
     /// sent by that handler.
@@ -164,8 +171,8 @@ pub struct ClustersCheckBody {
 /// The query of [`Client::clusters_compare`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClustersCompareQuery {
-    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal stands for
-    /// them.
+    /// Also compares Arsenal's built-in operations. Without this, only the version of Arsenal is
+    /// compared.
     #[serde(default, skip_serializing_if = "is_default")]
     pub built_in: bool,
     /// The differences that count as a failure.
@@ -179,8 +186,8 @@ pub struct ClustersDescribeQuery {
     /// The name of the cluster; by default, this cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cluster: Option<String>,
-    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal stands for
-    /// them.
+    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal is
+    /// included.
     #[serde(default, skip_serializing_if = "is_default")]
     pub built_in: bool,
 }
@@ -188,8 +195,8 @@ pub struct ClustersDescribeQuery {
 /// The query of [`Client::clusters_drift`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClustersDriftQuery {
-    /// Includes Arsenal's built-in operations. Without this, only the version of Arsenal stands for
-    /// them.
+    /// Also compares Arsenal's built-in operations. Without this, only the version of Arsenal is
+    /// compared.
     #[serde(default, skip_serializing_if = "is_default")]
     pub built_in: bool,
     /// The differences that count as a failure.
@@ -215,8 +222,8 @@ pub struct ClustersExportTraceQuery {
 /// The query of [`Client::clusters_findings`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClustersFindingsQuery {
-    /// The longest time to wait. For a slower cluster, a result of the last 10 s is used. With 0,
-    /// no cluster is asked.
+    /// Maximum time to wait for each cluster (zero asks no cluster, and uses recent results), in
+    /// ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait_ms: Option<u32>,
 }
@@ -224,8 +231,8 @@ pub struct ClustersFindingsQuery {
 /// The query of [`Client::clusters_list`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ClustersListQuery {
-    /// The longest time to wait. For a slower cluster, a result of the last 10 s is used. With 0,
-    /// no cluster is asked.
+    /// Maximum time to wait for each cluster (zero asks no cluster, and uses recent results), in
+    /// ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait_ms: Option<u32>,
 }
@@ -237,7 +244,7 @@ pub struct ClustersMergeProfilesBody {
     /// recording of each cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub profiles: Option<Vec<String>>,
-    /// A title for lists.
+    /// A title that identifies the merged profile in lists.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub title: Option<String>,
 }
@@ -339,12 +346,12 @@ pub struct ClusterFailure {
     pub detail: String,
 }
 
-/// This cluster and the other clusters that the node knows.
+/// The fleet: this cluster and the other clusters that the node knows.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ClusterList {
     /// A row for this cluster, and then a row for each other cluster, sorted by name.
     pub clusters: Vec<ClusterRow>,
-    /// The reason for each cluster that has failed.
+    /// The error of each cluster that could not be read.
     pub failures: Vec<ClusterFailure>,
 }
 
@@ -356,7 +363,7 @@ pub struct ClusterRow {
     pub alerts: Option<u64>,
     /// False if this node relays only reads to the cluster.
     pub allows_changes: bool,
-    /// The time that the cluster took to answer.
+    /// The time that the cluster took to answer, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub answer_ms: Option<u64>,
     /// Number of findings in the cluster.
@@ -383,7 +390,7 @@ pub struct ClusterRow {
     pub versions: Vec<String>,
 }
 
-/// The settings of a node that comparisons look at.
+/// The settings of a node that are used in comparisons.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ComparedSettings {
     /// The clock of the node (RFC 3339).
@@ -410,10 +417,10 @@ texts! {
     FailOn { Any = "any", Breaking = "breaking", Never = "never", }
 }
 
-/// The problems of all clusters.
+/// The findings of all clusters of the fleet.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct FindingsOfClusters {
-    /// The clusters that have failed.
+    /// The clusters that could not be read.
     pub failures: Vec<ClusterFailure>,
     /// The findings, the worst first. Each has the fields that its cluster has sent, and the
     /// further field `cluster`. The requests under `next` must be sent to that cluster.
@@ -451,17 +458,17 @@ pub struct JoinedEvent {
     pub message: Option<String>,
     /// The node on which the event happened.
     pub node: String,
-    /// Number of the event in the session on this node, from 1.
+    /// The position of the event among the events of the trace on this node, from 1.
     pub number: u64,
     /// Id of the message whose handler caused this event; known if the handler ran on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent_span_id: Option<String>,
-    /// The content of the message, shortened. Present if the session requests it and the message
-    /// type allows it by `#[message(show)]`.
+    /// The content of the message, shortened. Present if the trace requests payloads, and the
+    /// message type allows them with `#[message(show)]`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
-    /// The process. For `sent`, this is the sender, if known; otherwise the process to which the
-    /// event happened.
+    /// The actor. For `sent`, this is the sender, if known; otherwise the actor to which the event
+    /// happened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
     /// Id of the message, the same in all its events on every node.
@@ -471,11 +478,11 @@ pub struct JoinedEvent {
     /// has the same `span_id`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// The W3C trace that the message belongs to. The trace is the same for everything that one
-    /// request leads to.
+    /// The W3C trace that the message belongs to. All messages that one request causes have the
+    /// same id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
-    /// The Rust type of the process's actor, without its modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -488,7 +495,8 @@ pub struct JoinedEvent {
 /// The session of one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct JoinedSession {
-    /// The time by which the clock of the cluster is ahead; 0 if that is less than can be measured.
+    /// The time by which the clock of that cluster is ahead, in microseconds; 0 if the difference
+    /// is too small to measure.
     pub clock_ahead_us: i64,
     /// The name of the cluster.
     pub cluster: String,

@@ -3,7 +3,10 @@
 use super::*;
 
 impl Client {
-    /// Compares two runs: the times to detect and to recover, and what the load saw.
+    /// Compares two runs of experiments.
+    ///
+    /// The comparison covers the time to detect each fault, the time to recover from it, and the
+    /// results of the load.
     ///
     /// `GET /api/v1/cluster/experiments/{id}/comparison`
     #[inline]
@@ -20,10 +23,10 @@ impl Client {
         )
     }
 
-    /// Deletes a run, and stops it if it is still running.
+    /// Deletes a run of an experiment, and stops it if it is running.
     ///
-    /// Deleting needs neither the runner nor a majority. A node that does not answer keeps its
-    /// report. The answer names the nodes that had the run.
+    /// Deleting needs neither the node that ran the experiment nor a majority of the voters. A node
+    /// that does not answer keeps its report. The answer names the nodes that had the run.
     ///
     /// `DELETE /api/v1/cluster/experiments/{id}`
     #[inline]
@@ -52,10 +55,10 @@ impl Client {
         )
     }
 
-    /// Imports a run of `experiment search` or from elsewhere, under a new id.
+    /// Imports a run from `experiment search` or from another cluster.
     ///
-    /// The body is a replay: the file `NAME.replay.json` of a search, or the answer of
-    /// `experiment.replay`.
+    /// The run gets a new id. The body is a replay: the file `NAME.replay.json` of a search, or the
+    /// answer of `experiment.replay`.
     ///
     /// `POST /api/v1/cluster/experiment-imports`
     #[inline]
@@ -70,7 +73,7 @@ impl Client {
         )
     }
 
-    /// Shows the report of a run: its verdict, and what each fault did.
+    /// Shows the verdict of a run, and what each fault did.
     ///
     /// `GET /api/v1/cluster/experiments/{id}`
     #[inline]
@@ -88,9 +91,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/experiments"))
     }
 
-    /// Checks an experiment, and shows its faults, its blast radius and the node that can run it.
+    /// Checks an experiment and shows its plan, without running it.
     ///
-    /// Nothing runs.
+    /// The plan has the faults, the blast radius, and the node that can run the experiment.
     ///
     /// `POST /api/v1/cluster/experiment-plans`
     #[inline]
@@ -101,7 +104,7 @@ impl Client {
         )
     }
 
-    /// Returns a run with all that its nodes saw, as `experiment.import` takes it.
+    /// Exports a run with all its events, for `experiment.import`.
     ///
     /// `GET /api/v1/cluster/experiments/{id}/replay`
     #[inline]
@@ -116,7 +119,7 @@ impl Client {
     ///
     /// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and
     /// cleanup change real data, as the caller; the dry run shows them with the targets and the
-    /// blast radius. No fault begins unless all checks hold. The run ends early if an `always`
+    /// blast radius. No fault is injected unless all checks hold. The run ends early if an `always`
     /// check fails, if something breaks outside of its targets, or on `experiment.stop`. If this
     /// node is lost, all faults end within ten seconds.
     ///
@@ -129,7 +132,7 @@ impl Client {
         )
     }
 
-    /// Shows the running experiment with its active faults, as each node knows it.
+    /// Shows the running experiment and its active faults on each node.
     ///
     /// `GET /api/v1/cluster/running-experiment`
     #[inline]
@@ -139,7 +142,7 @@ impl Client {
 
     /// Stops the running experiment, and ends all its faults.
     ///
-    /// Any node takes the request, also one that the experiment has cut off.
+    /// Any node accepts the request, even a node that the experiment has cut off.
     ///
     /// `DELETE /api/v1/cluster/running-experiment`
     #[inline]
@@ -177,7 +180,7 @@ pub struct ExperimentImportBody {
     pub omitted: u64,
     /// The report of the run.
     pub report: ExperimentReport,
-    /// The length of each of the `slices`.
+    /// The length of each of the `slices`, in ms.
     pub slice_ms: u64,
     /// The calls of all loads, by the time at which they were sent.
     pub slices: Vec<CallCounts>,
@@ -380,7 +383,7 @@ pub struct ExperimentFault {
     /// The type or the name of instrumented actors; `*` stands for any text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actors: Option<String>,
-    /// The time at which the fault begins, from the start of the load.
+    /// The time at which the fault is injected, from the start of the load.
     pub at: String,
     /// The two nodes at the ends of a link.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -416,7 +419,7 @@ pub enum ExperimentFaultKind {
     Kill,
     /// A `node` leaves the cluster gracefully, and starts again when the fault ends.
     Restart,
-    /// A `node` stands still. Its connections stay open.
+    /// A `node` is frozen. Its connections stay open.
     Freeze,
     /// A `node` reaches no other node.
     Isolate,
@@ -428,19 +431,19 @@ pub enum ExperimentFaultKind {
     Cut,
     /// Nothing passes from the first node of `between` to the second.
     CutOneWay,
-    /// Everything `between` two nodes has a `delay`.
+    /// All traffic `between` two nodes is slowed by a `delay`.
     SlowLink,
-    /// Packets `between` two nodes have a varying `delay`; `percent` are lost, doubled or
-    /// overtaken. In the simulator only.
+    /// Packets `between` two nodes have a varying `delay`; `percent` of them are lost, duplicated
+    /// or reordered. In the simulator only.
     FlakyLink,
-    /// Connections from the first node of `between` stand still, while gossip passes. In the
-    /// simulator only.
+    /// Connections from the first node of `between` stall, while gossip passes. In the simulator
+    /// only.
     Stall,
     /// The connection `between` two nodes breaks once. In the simulator only.
     Reset,
     /// Some `actors` are killed once.
     KillActors,
-    /// Some `actors` take no messages.
+    /// Some `actors` are paused, and handle no messages.
     PauseActors,
     /// Each message to some `actors` has a `delay`.
     DelayMessages,
@@ -463,7 +466,7 @@ texts! {
 pub enum ExperimentFormat {
     /// The replay, as one page that needs nothing but a browser.
     Html,
-    /// The verdict, as the XML that CI servers read.
+    /// The verdict, as JUnit XML for CI servers.
     Junit,
     /// A value that this version of the client does not know.
     Other(String),
@@ -531,11 +534,11 @@ pub struct ExperimentPlan {
     pub faults: Vec<PlannedFault>,
     /// The name of the experiment.
     pub name: String,
-    /// The node that has to get `experiment.run`, because no fault hits that node.
+    /// The node to send `experiment.run` to, because no fault affects that node.
     pub runner: String,
 }
 
-/// A run with all that its nodes saw.
+/// A run with everything that its nodes observed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExperimentReplay {
     /// The changes that the nodes saw, in the order of time.
@@ -565,7 +568,7 @@ pub struct ExperimentReport {
     /// The name of the check that failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failed_check: Option<String>,
-    /// The faults that began.
+    /// The faults that were injected.
     pub faults: Vec<FaultReport>,
     /// The id of the run.
     pub id: String,
@@ -648,10 +651,10 @@ pub enum ExperimentVerdict {
     Passed,
     /// A check failed.
     Failed,
-    /// The run was stopped, or something broke outside of its targets.
+    /// The run was stopped, or there was a problem that no fault explains.
     Aborted,
-    /// The run has not done its whole job: the setup or the cleanup failed, there was no steady
-    /// state or no fault, a fault had no target, or a check had no answer.
+    /// The run proves nothing: the setup or the cleanup failed, there was no steady state or no
+    /// fault, a fault had no target, or a check had no answer.
     Inconclusive,
     /// A value that this version of the client does not know.
     Other(String),
@@ -665,7 +668,8 @@ texts! {
 /// The answers of many nodes, and the nodes that did not answer.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct FanOutOfArrayOfNodeName {
-    /// The answers, gathered. Without a gathering function, one answer for each node, by name.
+    /// The combined answers of the nodes. If the operation does not combine them, a list with one
+    /// answer for each node, sorted by node name.
     pub data: Vec<String>,
     /// The nodes that did not answer.
     pub failures: Vec<crate::NodeFailure>,
@@ -679,7 +683,8 @@ pub struct FanOutOfArrayOfNodeName {
 /// The answers of many nodes, and the nodes that did not answer.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct FanOutOfArrayOfRunningExperiment {
-    /// The answers, gathered. Without a gathering function, one answer for each node, by name.
+    /// The combined answers of the nodes. If the operation does not combine them, a list with one
+    /// answer for each node, sorted by node name.
     pub data: Vec<RunningExperiment>,
     /// The nodes that did not answer.
     pub failures: Vec<crate::NodeFailure>,
@@ -696,9 +701,9 @@ pub struct FaultReport {
     /// Number of actors that had the fault.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actors: Option<u64>,
-    /// The time at which the fault began, from the start of the load.
+    /// The time at which the fault was injected, from the start of the load.
     pub at_ms: u64,
-    /// The time until a node noticed trouble at the targets of the fault; absent if no node did.
+    /// The time until a node noticed a problem at the targets of the fault; absent if no node did.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detect_ms: Option<u64>,
     /// The kind and the target of the fault, as text.
@@ -740,7 +745,7 @@ pub struct LoadReport {
 /// A fault of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PlannedFault {
-    /// The time at which the fault begins, from the start of the load.
+    /// The time at which the fault is injected, from the start of the load.
     pub at_ms: u64,
     /// The kind and the target of the fault.
     pub fault: String,

@@ -3,13 +3,13 @@
 use super::*;
 
 impl Client {
-    /// Cuts the link between two nodes for a limited time, to test the cluster.
+    /// Injects a fault: cuts the link between two nodes for a while.
     ///
     /// All messages between the two nodes are lost, as behind a broken switch; no node is notified.
-    /// The cut begins after half a second. It ends when its time is over, on `DELETE`, or when one
-    /// of the two nodes restarts. Both nodes must run with `--allow-faults`, which `arsenal dev`
-    /// sets. With the header `Arsenal-Mode: simulated`, the cut affects nodes of a simulated
-    /// cluster.
+    /// The cut begins after half a second. It ends when its time is over, on `fault.delete`, or
+    /// when one of the two nodes restarts. Both nodes must run with `--allow-faults`, which
+    /// `arsenal dev` sets. With the header `Arsenal-Mode: simulated`, the cut affects nodes of a
+    /// simulated cluster.
     ///
     /// `POST /api/v1/cluster/faults`
     #[inline]
@@ -20,7 +20,7 @@ impl Client {
         )
     }
 
-    /// Ends all faults that operators started, or the cut of one link.
+    /// Ends all injected faults, or the cut of one link.
     ///
     /// If this node cannot reach a node behind a cut, another node that can reach it forwards the
     /// request. If there is none, the links of that node stay cut until their time is over. A
@@ -35,7 +35,7 @@ impl Client {
         )
     }
 
-    /// Lists the faults that operators started, and the nodes that allow faults.
+    /// Lists the active faults, and the nodes that allow faults.
     ///
     /// During a cut, one of the two ends may be unreachable. The fault is then reported by the
     /// other end only.
@@ -52,7 +52,7 @@ impl Client {
 pub struct FaultCreateBody {
     /// The two nodes at the ends of the link.
     pub between: Vec<String>,
-    /// Duration in ms.
+    /// Time until the fault ends, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u32>,
     /// The kind of fault.
@@ -63,19 +63,19 @@ pub struct FaultCreateBody {
 /// The query of [`Client::fault_delete`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct FaultDeleteQuery {
-    /// Only the cut between these two nodes.
+    /// Ends only the cut between these two nodes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub between: Vec<String>,
 }
 
-/// A fault that an operator requested.
+/// A fault that an operator injected.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Fault {
     /// The start time (RFC 3339).
     pub begins_at: String,
     /// The two ends of the link, sorted by name.
     pub between: Vec<String>,
-    /// The operator who requested the fault.
+    /// The caller who injected the fault.
     pub by: String,
     /// The time at which the fault ends by itself (RFC 3339).
     pub ends_at: String,
@@ -83,7 +83,8 @@ pub struct Fault {
     pub ends_in_ms: u64,
     /// The kind of the fault.
     pub kind: FaultKind,
-    /// The nodes that report the fault. During a cut, perhaps only one end can be asked.
+    /// The nodes that report the fault. During a cut, one of its two ends may be unreachable and
+    /// missing here.
     pub said_by: Vec<String>,
 }
 
@@ -115,6 +116,6 @@ pub struct Faults {
 pub struct HealedLinks {
     /// The faults that were ended.
     pub ended: Vec<Fault>,
-    /// The nodes that could not be reached. Their links stay cut until the time is over.
+    /// The nodes that could not be reached. Their links stay cut until the fault ends by itself.
     pub unreached: Vec<String>,
 }

@@ -41,7 +41,7 @@ pub struct GroupListQuery {
     pub cursor: Option<String>,
 }
 
-/// The members of a process group on one node.
+/// The members of an actor group on one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessGroup {
     /// True if Arsenal created the group for itself.

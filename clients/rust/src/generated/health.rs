@@ -3,11 +3,11 @@
 use super::*;
 
 impl Client {
-    /// Shows how measurements have changed.
+    /// Shows the history of measurements.
     ///
     /// Samples of the last 15 minutes are kept for each second, those of the last six hours in
-    /// steps of ten seconds, and those of the last seven days in steps of a minute. A node that
-    /// nobody watches measures itself every ten seconds.
+    /// steps of ten seconds, and those of the last seven days in steps of a minute. While no client
+    /// is watching and nothing is wrong, a node takes a sample only every ten seconds.
     ///
     /// `GET /api/v1/health/history`
     #[inline]
@@ -18,11 +18,12 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/history").query_of(query))
     }
 
-    /// Shows the last measurements of each node: machine, runtime, actors, operations and network.
+    /// Shows the latest measurements of each node.
     ///
-    /// While somebody asks, and while something is wrong, nodes measure themselves each second,
-    /// otherwise every ten seconds; `sampling` has the rate. Unknown values are absent.
-    /// `health.history` has the values of the last seven days.
+    /// The measurements cover the machine, the runtime, actors, operations and the network. While a
+    /// client is watching or something is wrong, a node takes a sample each second, and otherwise
+    /// every ten seconds; `sampling` has the rate. Unknown values are absent. `health.history` has
+    /// the values of the last seven days.
     ///
     /// `GET /api/v1/health/metrics`
     #[inline]
@@ -33,9 +34,10 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/metrics").query_of(query))
     }
 
-    /// Lists the first ten actors, now or at a moment of the last 15 minutes.
+    /// Lists the ten busiest actors, or those with the fullest mailboxes.
     ///
-    /// `process.list` has more orders and filters, for the actors of now.
+    /// The list is available for any moment of the last 15 minutes. For the current actors,
+    /// `process.list` has more sort orders and filters.
     ///
     /// `GET /api/v1/health/top`
     #[inline]
@@ -47,19 +49,20 @@ impl Client {
 /// The query of [`Client::health_history`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct HealthHistoryQuery {
-    /// A series. May be repeated. `health.metrics` shows which there are.
+    /// The name of a series to show. May be repeated. `health.metrics` shows the available series.
     #[serde(default, skip_serializing_if = "is_default")]
     pub series: Vec<Series>,
-    /// The beginning of the range (RFC 3339). By default, 15 minutes before its end.
+    /// The start of the range, such as `2h` or `2027-01-05 09:30`. By default, 15 minutes before
+    /// its end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
-    /// The end of the range (RFC 3339). By default, now.
+    /// The end of the range, such as `1h` or `2027-01-05 10:30`. By default, now.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// Maximum number of steps.
+    /// Maximum number of points in each series.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub points: Option<u32>,
-    /// The number that stands for the values of one step.
+    /// The function that combines the samples of one step into one point.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub aggregate: Option<Aggregate>,
     /// Only this node.
@@ -78,15 +81,16 @@ pub struct HealthMetricsQuery {
 /// The query of [`Client::health_top`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct HealthTopQuery {
-    /// The order.
+    /// The metric to sort by.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<TopBy>,
-    /// The moment (RFC 3339). By default, now.
+    /// Shows the actors as they were at this time, at most 15 minutes ago, such as `5m` or
+    /// `2027-01-05 09:30`. By default, the current actors.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
 }
 
-/// The number that stands for the values of one step.
+/// The way in which the values of one step are combined into one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Aggregate {
     /// The average.
@@ -118,14 +122,14 @@ pub struct MeasurementHistory {
     pub step_s: u32,
 }
 
-/// A number that each node measures about itself.
+/// A measurement that each node takes of itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Series {
     /// CPU time of the process, in percent of one core.
     CpuPercent,
     /// Resident memory of the process.
     MemoryBytes,
-    /// Used memory in percent of what the container or the machine has.
+    /// Used memory, in percent of the memory of the container or the machine.
     MemoryPercent,
     /// Load average of the machine over one minute.
     Load,
@@ -139,13 +143,13 @@ pub enum Series {
     ReceivedBytesPerS,
     /// Bytes that the network interfaces of the machine send in a second.
     SentBytesPerS,
-    /// Used space in percent of the disk of the data directory.
+    /// Used space on the disk of the data directory, in percent.
     DiskPercent,
     /// Share of time for which the threads of the runtime are busy, in percent.
     RuntimeBusyPercent,
     /// Tasks that wait for a thread of the runtime.
     RuntimeQueue,
-    /// Time for which a task that is due waits for a thread of the runtime.
+    /// Time for which a task that is ready waits for a thread of the runtime.
     RuntimeDelayMs,
     /// Actors.
     Actors,
@@ -159,14 +163,14 @@ pub enum Series {
     RestartsPerS,
     /// Operations that end in a second.
     OperationsPerS,
-    /// Operations that fail in a second, without those that refuse a request for a reason of the
+    /// Operations that fail in a second, not counting requests that are refused because of the
     /// caller.
     OperationErrorsPerS,
     /// Frames that go to other nodes in a second.
     FramesPerS,
     /// The longest round-trip time to another node.
     RoundTripMs,
-    /// Other nodes that gossip hears.
+    /// Other nodes whose gossip arrives.
     GossipNodes,
     /// The 99th percentile of the durations of operations.
     OperationP99Ms,
@@ -197,7 +201,7 @@ texts! {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SeriesHistory {
     /// The values of all nodes together: their sum, or their average for shares and times. A
-    /// percentile is that of all durations, not an average.
+    /// percentile is computed from the durations of all nodes, and is not an average.
     pub all: Vec<Option<f64>>,
     /// The series.
     pub name: Series,
@@ -210,9 +214,9 @@ pub struct SeriesHistory {
 /// The order of a list of the first actors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TopBy {
-    /// Those with the most waiting messages.
+    /// The actors with the most waiting messages.
     MailboxDepth,
-    /// Those that kept a thread busy for the largest share of time.
+    /// The actors that kept a thread busy for the largest share of time.
     Busy,
     /// A value that this version of the client does not know.
     Other(String),

@@ -3,13 +3,14 @@
 use super::*;
 
 impl Client {
-    /// Takes a node out of the cluster gracefully, as SIGTERM does.
+    /// Makes a node leave the cluster gracefully, as SIGTERM does.
     ///
-    /// The node refuses mutating requests and names another node for them; `/readyz` returns 503.
-    /// The children of the cluster move to other nodes with their state, and the other processes
-    /// stop, children before their supervisors. Then the node announces its departure, and the
-    /// other nodes continue without a pause. It answers reads until its operating system process
-    /// ends.
+    /// The node refuses requests that change something, and names another node for them; `/readyz`
+    /// returns 503. The children of the cluster move to other nodes with their state, and the other
+    /// actors stop, children before their supervisors. Then the node announces its departure, and
+    /// the other nodes continue without a pause. The node answers reads until its operating system
+    /// process ends. To move the children off a node that stays in the cluster, use
+    /// `supervisor.drain`.
     ///
     /// `POST /api/v1/cluster/nodes/{node}/drain`
     #[inline]
@@ -22,7 +23,7 @@ impl Client {
         )
     }
 
-    /// Shows the health of one node, with its problems and its last measurements.
+    /// Shows the health, problems and latest measurements of one node.
     ///
     /// `GET /api/v1/cluster/nodes/{node}/health`
     #[inline]
@@ -48,20 +49,20 @@ impl Client {
 /// The body of [`Client::node_drain`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct NodeDrainBody {
-    /// Time in ms for the node's processes to stop. After it, the remaining processes are killed.
+    /// Time that the node's actors get to stop before they are killed, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grace_ms: Option<u32>,
 }
 
-/// The result of taking a node out of its cluster.
+/// The result of making a node leave its cluster.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Drained {
-    /// Number of processes that did not end in time. They were killed if that was possible.
+    /// Number of actors that did not end in time. They were killed if that was possible.
     pub cut_off: u64,
     /// The node.
     pub node: String,
-    /// Number of sandboxes that the node owned. Their other nodes go on, and this node gets its
-    /// share back when it returns.
+    /// Number of sandboxes that the node owned. They continue on their other nodes, and this node
+    /// gets its share back when it returns.
     pub sandboxes: u64,
 }
 
@@ -124,19 +125,19 @@ pub struct NodeHealth {
     pub at: String,
     /// The problems that concern the node, the worst first.
     pub findings: Vec<Finding>,
-    /// Its last measurements; absent if it does not answer.
+    /// The last measurements of the node; absent if it does not answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub measurements: Option<NodeMeasurements>,
     /// The node.
     pub node: String,
-    /// Its health.
+    /// The health of the node.
     pub status: HealthVerdict,
 }
 
 /// A node, as another node sees it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SeenNode {
-    /// The node with this view.
+    /// The node whose view this is.
     pub by: String,
     /// The reason for the status, as text.
     pub reason: String,

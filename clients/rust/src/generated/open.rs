@@ -8,8 +8,8 @@ use crate::prelude::*;
 impl Client {
     /// Streams log lines as they are written.
     ///
-    /// Beyond 500 lines in a quarter of a second, or if the reader is too slow, a line with
-    /// `missed` stands for those that were skipped.
+    /// Lines are skipped if more than 500 are written in a quarter of a second, or if the client
+    /// reads too slowly. A line with `missed` then reports the gap.
     ///
     /// The data of each event is `FromNode<LogLine>`: see [`Event::read`](crate::Event::read).
     ///
@@ -27,10 +27,10 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/logs/levels"))
     }
 
-    /// Keeps more log lines of one type or one actor for a while.
+    /// Raises the log level of one actor or actor type for a while.
     ///
-    /// The further lines are only for `log.search` and `log.follow`: the output of the program
-    /// stays as it is.
+    /// The additional lines appear only in `log.search` and `log.follow`. The program's own log
+    /// output does not change.
     ///
     /// `PUT /api/v1/cluster/logs/levels`
     #[inline]
@@ -41,7 +41,7 @@ impl Client {
         )
     }
 
-    /// Ends all raised log levels, and lists them.
+    /// Resets all raised log levels, and lists those that were reset.
     ///
     /// `DELETE /api/v1/cluster/logs/levels`
     #[inline]
@@ -49,11 +49,11 @@ impl Client {
         Call::json(self, Request::new(Method::DELETE, "/api/v1/cluster/logs/levels"))
     }
 
-    /// Searches the last log lines.
+    /// Searches the recent log lines.
     ///
     /// Each line has the actor, the message and the request that it belongs to. Lines are kept in
-    /// memory until newer ones displace them, which `gaps` reports, and warnings and errors have
-    /// room of their own.
+    /// memory until newer lines displace them; `gaps` reports such losses. Warnings and errors are
+    /// kept separately, so other lines do not displace them.
     ///
     /// `GET /api/v1/cluster/logs`
     #[inline]
@@ -61,11 +61,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/logs").query_of(query))
     }
 
-    /// Shows the last messages and log lines of an actor, also after its end.
+    /// Shows the last messages and log lines of an actor.
     ///
-    /// The last 1,000 actors that failed are remembered, and as many that ended otherwise. A
-    /// message has its content only if a trace with payloads was running, and its type has
-    /// `#[message(show)]`.
+    /// This also works after the actor has ended: the last 1,000 actors that failed are remembered,
+    /// and so are the last 1,000 that ended in another way. The content of a message is shown only
+    /// if a trace with payloads was running, and the message type has `#[message(show)]`.
     ///
     /// `GET /api/v1/processes/{pid}/history`
     #[inline]
@@ -76,10 +76,11 @@ impl Client {
         )
     }
 
-    /// Shows what became of messages and calls: their rates, durations, timeouts and losses.
+    /// Shows the rates, durations, timeouts and losses of messages.
     ///
-    /// There is a row for each type and message. Each kind of problem has its last example. The
-    /// numbers of handled messages are a few seconds old.
+    /// There is one row for each actor type and message, for casts and for calls. Each kind of
+    /// problem comes with its latest example. The numbers of handled messages are a few seconds
+    /// old.
     ///
     /// `GET /api/v1/cluster/messages`
     #[inline]
@@ -105,10 +106,10 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/state-sizes").query_of(query))
     }
 
-    /// Counts the observed actors of each type: those that run, that are unhealthy, and that have
-    /// failed.
+    /// Counts the running, unhealthy and failed actors of each type.
     ///
-    /// The numbers are a few seconds old, or up to a minute with very many actors.
+    /// Only instrumented actors are counted. The numbers are a few seconds old, or up to a minute
+    /// old if there are very many actors.
     ///
     /// `GET /api/v1/cluster/process-types`
     #[inline]
@@ -118,7 +119,7 @@ impl Client {
 
     /// Counts the entities of each blueprint on each node.
     ///
-    /// `process.list` with a `name` such as `cart/*` lists the single ones.
+    /// `process.list` with a `name` such as `cart/*` lists the individual entities.
     ///
     /// `GET /api/v1/supervisor/entities`
     #[inline]
@@ -137,8 +138,8 @@ pub struct LogFollowQuery {
     /// Only lines of this level, and more severe ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub level: Option<LogLevel>,
-    /// Only lines by or about this actor, also one that has ended: its id, or its whole name with
-    /// `*` as wildcard.
+    /// Only lines written by or about this actor, even if it has ended: its id, or its whole name
+    /// with `*` as wildcard.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
     /// Only lines of actors of a matching type: a substring, or the whole name with `*` as
@@ -149,7 +150,7 @@ pub struct LogFollowQuery {
     /// Only lines from the handler of this message, or from this callback.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// Only lines that requests for this operation have led to.
+    /// Only lines caused by requests for this operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
     /// Only lines of this request: the header `Arsenal-Request-Id` of its response.
@@ -158,16 +159,17 @@ pub struct LogFollowQuery {
     /// Only lines of this trace: its id, or a whole `traceparent`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace: Option<String>,
-    /// Only lines from this time on: RFC 3339, or an age such as `5m`.
+    /// Only lines from this time on, such as `5m` (that long ago) or `2026-11-24 09:00` (UTC).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
-    /// Only lines before this time: RFC 3339, or an age such as `5m`.
+    /// Only lines before this time, which is written like `since`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
     /// Only lines of this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Starts with this many of the last lines of each node, if the request has no `Last-Event-ID`.
+    /// Number of past lines of each node to send first. Ignored if the request has a
+    /// `Last-Event-ID`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replay: Option<u16>,
 }
@@ -176,16 +178,17 @@ pub struct LogFollowQuery {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct LogRaiseBody {
-    /// One actor: its id, or its whole name with `*` as wildcard.
+    /// Raises the level for one actor: its id, or its whole name with `*` as wildcard.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
-    /// The time after which the level ends, at most `1h`.
+    /// Time until the level returns to normal, at most `1h`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration: Option<String>,
-    /// The most verbose level that is kept.
+    /// The most verbose level to keep.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub level: Option<LogLevel>,
-    /// The actors of a matching type: a substring, or the whole name with `*` as wildcard.
+    /// Raises the level for the actors of a matching type: a substring, or the whole name with `*`
+    /// as wildcard.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -201,8 +204,8 @@ pub struct LogSearchQuery {
     /// Only lines of this level, and more severe ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub level: Option<LogLevel>,
-    /// Only lines by or about this actor, also one that has ended: its id, or its whole name with
-    /// `*` as wildcard.
+    /// Only lines written by or about this actor, even if it has ended: its id, or its whole name
+    /// with `*` as wildcard.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
     /// Only lines of actors of a matching type: a substring, or the whole name with `*` as
@@ -213,7 +216,7 @@ pub struct LogSearchQuery {
     /// Only lines from the handler of this message, or from this callback.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// Only lines that requests for this operation have led to.
+    /// Only lines caused by requests for this operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
     /// Only lines of this request: the header `Arsenal-Request-Id` of its response.
@@ -222,19 +225,20 @@ pub struct LogSearchQuery {
     /// Only lines of this trace: its id, or a whole `traceparent`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace: Option<String>,
-    /// Only lines from this time on: RFC 3339, or an age such as `5m`.
+    /// Only lines from this time on, such as `5m` (that long ago) or `2026-11-24 09:00` (UTC).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
-    /// Only lines before this time: RFC 3339, or an age such as `5m`.
+    /// Only lines before this time, which is written like `since`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
     /// Only lines of this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Shows only the last line of each statement, with the number of such lines.
+    /// Groups the lines by the log statement that wrote them, and shows the last line and the
+    /// number of lines of each group.
     #[serde(default, skip_serializing_if = "is_default")]
     pub grouped: bool,
-    /// Maximum number of lines. The last ones are shown.
+    /// Maximum number of lines. The newest lines are shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u16>,
 }
@@ -268,48 +272,49 @@ pub struct ProcessSizesQuery {
     pub limit: Option<u16>,
 }
 
-/// Somebody takes care of an alert.
+/// A note that somebody is taking care of an alert.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Acknowledgement {
-    /// The time, in ms since 1970.
+    /// The time of the acknowledgement, in ms since 1970.
     pub at_ms: i64,
-    /// The caller.
+    /// The caller who acknowledged the alert.
     pub by: String,
-    /// A note for others.
+    /// A note for other operators.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
 
-/// A finding that has lasted.
+/// A finding that has lasted long enough to notify people.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Alert {
-    /// Set if somebody takes care of it.
+    /// The acknowledgement; present if somebody is taking care of the alert.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub acknowledged: Option<Acknowledgement>,
     /// The time of the last change, in ms since 1970.
     pub changed_at_ms: i64,
-    /// All nodes that it has concerned so far.
+    /// All nodes that the alert has affected so far.
     #[serde(default)]
     pub concerned: Vec<String>,
     /// The time at which the alert ended, in ms since 1970.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at_ms: Option<i64>,
-    /// The finding, as it was seen last, with the worst level that it has had.
+    /// The finding as it was last seen, with the worst level that it has had.
     pub finding: Finding,
-    /// The time at which it became an alert, in ms since 1970.
+    /// The time at which the finding became an alert, in ms since 1970.
     pub fired_at_ms: i64,
-    /// Identifier: that of the finding. An alert that comes again has the same one.
+    /// The id of the alert, which is the id of its finding. An alert that fires again has the same
+    /// id.
     pub id: String,
-    /// True as long as the finding lasts, and a little longer.
+    /// True while the finding lasts, and for a short time after it has ended.
     pub is_firing: bool,
-    /// The last change that others were notified of.
+    /// The time of the last change for which notifications were sent, in ms since 1970.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notified_at_ms: Option<i64>,
-    /// The node that raised it.
+    /// The node that raised the alert.
     pub raised_by: String,
-    /// The silence because of which nobody is notified.
+    /// The id of the silence that suppresses the notifications of the alert.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub silenced_by: Option<String>,
     /// The time at which the finding was first seen (RFC 3339).
@@ -320,13 +325,13 @@ pub struct Alert {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum AlertStep {
-    /// It has begun to fire.
+    /// The alert has begun to fire.
     Fired,
-    /// It has become critical.
+    /// The alert has become critical.
     Worsened,
     /// A remedy waits for approval.
     Proposed,
-    /// It has ended.
+    /// The alert has ended.
     Ended,
     /// A value that this version of the client does not know.
     Other(String),
@@ -341,9 +346,9 @@ texts! {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Alerts {
-    /// Alerts that have ended, the last one first.
+    /// The alerts that have ended, the latest first.
     pub ended: Vec<Alert>,
-    /// The alerts that fire, the worst first.
+    /// The alerts that are firing, the worst first.
     pub firing: Vec<Alert>,
 }
 
@@ -351,14 +356,14 @@ pub struct Alerts {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct BusyActor {
-    /// Its name, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Messages per second.
     pub per_s: f64,
     /// The id of the actor.
     pub pid: String,
-    /// Its Rust type, without modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     pub type_: String,
 }
@@ -416,7 +421,7 @@ pub enum Change {
     },
     /// The split brain is resolved.
     SplitBrainResolved,
-    /// Another process claimed the name of a live node and was refused.
+    /// Another operating system process claimed the name of a live node and was refused.
     #[non_exhaustive]
     NameRefused {
         /// The generation that was refused.
@@ -426,14 +431,14 @@ pub enum Change {
         /// The name.
         node: String,
     },
-    /// Other nodes refuse this node because another process with its name is alive. This node
-    /// decides nothing.
+    /// Other nodes refuse this node because another operating system process with its name is
+    /// alive. This node takes no part in decisions.
     #[non_exhaustive]
     NameHeld {
         /// The generation that holds the name.
         holder: u64,
     },
-    /// This node was paused. It confirms its paths before it decides anything.
+    /// This node was frozen for a while. It checks its connections before it decides anything.
     #[non_exhaustive]
     Paused {
         /// Length of the pause in milliseconds.
@@ -465,38 +470,38 @@ pub enum Change {
         /// Number of such requests since the last report. The other fields describe the first of them.
         times: u32,
     },
-    /// A process failed.
+    /// An actor failed.
     #[non_exhaustive]
     ProcessFailed {
         /// The error message.
         error: String,
-        /// Number of messages that were left in its mailbox, if they were counted.
+        /// Number of messages that were left in the actor's mailbox, if they were counted.
         #[serde(skip_serializing_if = "Option::is_none")]
         lost_messages: Option<u64>,
-        /// The message that it was handling, or the callback that was running.
+        /// The message that the actor was handling, or the callback that was running.
         #[serde(skip_serializing_if = "Option::is_none")]
         message: Option<String>,
-        /// The process name, if it had one.
+        /// The name of the actor, if it had one.
         #[serde(skip_serializing_if = "Option::is_none")]
         name: Option<String>,
-        /// The process id.
+        /// The id of the actor.
         pid: String,
         /// Number of such failures since the last report. The other fields describe the first of them.
         times: u32,
-        /// The type of its actor.
+        /// The type of the actor.
         #[serde(rename = "type")]
         type_: String,
     },
-    /// A process was started to replace a failed one.
+    /// An actor was started to replace a failed one.
     #[non_exhaustive]
     ProcessRestarted {
-        /// The process id.
+        /// The id of the actor.
         pid: String,
-        /// Number of processes of this kind that have replaced failed ones, including this one.
+        /// Number of actors of this kind that have replaced failed ones, including this one.
         restarts: u32,
         /// Number of such restarts since the last report. The other fields describe the first of them.
         times: u32,
-        /// The type of its actor.
+        /// The type of the actor.
         #[serde(rename = "type")]
         type_: String,
     },
@@ -525,11 +530,11 @@ pub enum Change {
     /// An operator cut the link to another node. Both ends report it.
     #[non_exhaustive]
     LinkCut {
-        /// The operator who requested the cut.
+        /// The caller who injected the fault.
         by: String,
         /// The other node.
         node: String,
-        /// The time at which the link heals by itself (RFC 3339).
+        /// The time at which the cut ends by itself (RFC 3339).
         until: String,
     },
     /// The link to another node is no longer cut. Both ends report it.
@@ -544,18 +549,18 @@ pub enum Change {
         /// The settings of the program that differ from its previous start, each in a few words.
         #[serde(default, skip_serializing_if = "is_default")]
         changed_settings: Vec<String>,
-        /// The same for its previous start, if that differs.
+        /// The name and the version of the program at the node's previous start, if they differ.
         #[serde(skip_serializing_if = "Option::is_none")]
         previous_program: Option<String>,
-        /// The name and the version of its program.
+        /// The name and the version of the node's program.
         program: String,
     },
     /// A step in the life of a child or an entity.
     #[non_exhaustive]
     Child {
-        /// Its name.
+        /// The name of the child or entity.
         name: String,
-        /// True if its state survived; absent if it has none that could.
+        /// True if the actor's state survived; absent if the actor has no state that can move.
         #[serde(skip_serializing_if = "Option::is_none")]
         state_kept: Option<bool>,
         /// The step.
@@ -607,13 +612,14 @@ texts! {
     CheckHolds { Always = "always", Finally = "finally", Sometimes = "sometimes", }
 }
 
-/// How many processes of a child may run during a network partition.
+/// The class of a child, which says whether it may run on both sides of a network partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ChildClass {
-    /// One on each side. Afterwards the older one goes on, and the other one ends.
+    /// The child may run once on each side. After the partition, the older actor continues, and the
+    /// other one ends.
     Eventual,
-    /// One at any moment. It runs only on the side with the majority of the voters.
+    /// The child never runs twice. It runs only on the side with the majority of the voters.
     Strict,
     /// A value that this version of the client does not know.
     Other(String),
@@ -629,15 +635,15 @@ texts! {
 pub enum ChildStep {
     /// A child has started for the first time. The starts of entities are only counted.
     Started,
-    /// It has moved to the node that reports this.
+    /// The actor has moved to the node that reports this.
     Moved,
-    /// It has started on that node, because its own is gone.
+    /// The actor has started on the node that reports this, because its previous node is gone.
     TakenOver,
-    /// A move has failed, and it goes on where it was.
+    /// A move has failed, and the actor continues on its previous node.
     NotMoved,
-    /// It has not moved, and has ended with its node.
+    /// The actor has not moved, and has ended with its node.
     EndedWithNode,
-    /// It was ended, because another process has its name.
+    /// The actor was ended, because another actor has its name.
     Discarded,
     /// A value that this version of the client does not know.
     Other(String),
@@ -676,7 +682,7 @@ pub struct ChromeEvent {
     /// Scope of a moment: `t` for its thread.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub s: Option<String>,
-    /// Local part of the process id, plus one; 0 stands for everything outside of processes.
+    /// Local part of the actor id, plus one; 0 stands for everything outside of actors.
     pub tid: u64,
     /// Time in µs. If the clock of a node is behind, its times are moved forward, so that no arrow
     /// points back in time.
@@ -732,7 +738,8 @@ pub struct Connection {
 pub struct EntitiesOfNode {
     /// The blueprint.
     pub blueprint: String,
-    /// The number of processes with one id that may run during a network partition.
+    /// The class of the entities, which says whether one id may run on both sides of a network
+    /// partition.
     pub class: ChildClass,
     /// Number of starts that failed.
     pub failed_starts: u64,
@@ -741,7 +748,7 @@ pub struct EntitiesOfNode {
     /// The last problem, with the name of its entity.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_problem: Option<String>,
-    /// The number beyond which the node refuses to start one.
+    /// The maximum number of these entities on the node. The node refuses to start more.
     pub max_per_node: u64,
     /// Number of entities that moved to another node.
     pub moved: u64,
@@ -749,13 +756,14 @@ pub struct EntitiesOfNode {
     pub node: String,
     /// Number of starts that were refused because of `max_per_node`.
     pub refused: u64,
-    /// Number of entities that ended without saving, as the younger of two or with their lease.
+    /// Number of entities that ended without saving, because an older copy ran on another node or
+    /// the node's lease expired.
     pub replaced: u64,
     /// Number of entities that run.
     pub running: u64,
-    /// Number of starts, with those of entities that moved here.
+    /// Number of starts, including those of entities that moved here.
     pub started: u64,
-    /// Number of entities that stopped for lack of messages.
+    /// Number of entities that stopped because they were idle.
     pub stopped_idle: u64,
 }
 
@@ -835,10 +843,10 @@ pub enum Evidence {
         node: String,
         /// The voters of this node.
         ours: Vec<String>,
-        /// Its voters.
+        /// The voters of the other node.
         theirs: Vec<String>,
     },
-    /// Two live processes have the same name. Each of them has a path to a part of the cluster, or
+    /// Two running nodes have the same name. Each of them has a path to a part of the cluster, or
     /// decides alone.
     #[non_exhaustive]
     DuplicateName {
@@ -950,7 +958,7 @@ pub struct ExperimentFault {
     /// The type or the name of instrumented actors; `*` stands for any text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actors: Option<String>,
-    /// The time at which the fault begins, from the start of the load.
+    /// The time at which the fault is injected, from the start of the load.
     pub at: String,
     /// The two nodes at the ends of a link.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -987,7 +995,7 @@ pub enum ExperimentFaultKind {
     Kill,
     /// A `node` leaves the cluster gracefully, and starts again when the fault ends.
     Restart,
-    /// A `node` stands still. Its connections stay open.
+    /// A `node` is frozen. Its connections stay open.
     Freeze,
     /// A `node` reaches no other node.
     Isolate,
@@ -999,19 +1007,19 @@ pub enum ExperimentFaultKind {
     Cut,
     /// Nothing passes from the first node of `between` to the second.
     CutOneWay,
-    /// Everything `between` two nodes has a `delay`.
+    /// All traffic `between` two nodes is slowed by a `delay`.
     SlowLink,
-    /// Packets `between` two nodes have a varying `delay`; `percent` are lost, doubled or
-    /// overtaken. In the simulator only.
+    /// Packets `between` two nodes have a varying `delay`; `percent` of them are lost, duplicated
+    /// or reordered. In the simulator only.
     FlakyLink,
-    /// Connections from the first node of `between` stand still, while gossip passes. In the
-    /// simulator only.
+    /// Connections from the first node of `between` stall, while gossip passes. In the simulator
+    /// only.
     Stall,
     /// The connection `between` two nodes breaks once. In the simulator only.
     Reset,
     /// Some `actors` are killed once.
     KillActors,
-    /// Some `actors` take no messages.
+    /// Some `actors` are paused, and handle no messages.
     PauseActors,
     /// Each message to some `actors` has a `delay`.
     DelayMessages,
@@ -1093,42 +1101,43 @@ pub struct ExperimentStep {
 pub struct Finding {
     /// Recommended action.
     pub advice: String,
-    /// At most five changes of the ten minutes before the problem began: new versions and settings
-    /// first, then the latest.
+    /// At most five changes from the ten minutes before the problem began: new versions and
+    /// settings first, then the latest changes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub changes: Vec<RecentChange>,
     /// Kind of the problem.
     pub code: FindingCode,
-    /// The detector of the program that found it, if `code` is `custom`.
+    /// The name of the program's detector that found the problem, if `code` is `custom`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detector: Option<String>,
     /// Evidence of the problem, as text.
     pub evidence: String,
-    /// The experiment that has probably caused it.
+    /// The experiment that has probably caused the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub experiment: Option<String>,
-    /// Identifier, which stays the same while the problem lasts.
+    /// The id of the finding, which stays the same while the problem lasts.
     pub id: String,
     /// Severity of the problem.
     pub level: FindingLevel,
     /// Consequence of the problem, in one sentence.
     pub meaning: String,
-    /// Name of the number that is worth a chart.
+    /// The key of the entry in `numbers` that is best shown as a chart.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub measure: Option<String>,
-    /// Operations that show more or help, the best first.
+    /// Suggested next steps: operations that show more or repair the problem, the best first.
     pub next: Vec<NextOperation>,
     /// Affected nodes.
     pub nodes: Vec<String>,
     /// Evidence of the problem, in numbers.
     pub numbers: BTreeMap<String, f64>,
-    /// Affected processes, at most ten.
+    /// Affected actors, at most ten.
     #[serde(default, skip_serializing_if = "is_default")]
     pub processes: Vec<String>,
     /// Start of the problem, as far as known (RFC 3339).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
-    /// The line at which the first of the handlers, or one run of the operation, waits.
+    /// The source line at which the first affected handler, or one run of the affected operation,
+    /// waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stack: Option<WaitStack>,
     /// Short description of the problem.
@@ -1139,11 +1148,11 @@ pub struct Finding {
     pub type_: Option<String>,
 }
 
-/// A kind of problem. Findings of the same level are in this order.
+/// The kind of a problem. Findings of the same level are sorted in this order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FindingCode {
-    /// Two sides claim to decide.
+    /// Two sides of the cluster both claim the quorum.
     SplitBrain,
     /// The node that answers reaches other nodes, but they refuse each other.
     JoinRefused,
@@ -1153,7 +1162,7 @@ pub enum FindingCode {
     NoLeader,
     /// The voters have a leader, but it cannot commit.
     LeaderStalled,
-    /// The copies of what the voters decided are not equal.
+    /// The nodes have different copies of the voters' decisions.
     CopiesDiffer,
     /// The nodes form groups that do not reach each other.
     Partition,
@@ -1165,7 +1174,7 @@ pub enum FindingCode {
     LinkCut,
     /// A node has just stopped answering.
     NodeSilent,
-    /// A node starts again and again without having left.
+    /// A node restarts repeatedly without leaving the cluster first.
     NodeRestarting,
     /// The clock of a node is wrong.
     ClockSkew,
@@ -1191,7 +1200,7 @@ pub enum FindingCode {
     DiskShort,
     /// Actors wait for each other.
     Deadlock,
-    /// Two processes have a name that only one may have.
+    /// Two actors have the same name, although it must be unique.
     NamesInConflict,
     /// A child of the cluster does not run.
     ChildMissing,
@@ -1199,48 +1208,48 @@ pub enum FindingCode {
     StuckHandler,
     /// More messages arrive than are handled.
     MailboxGrowth,
-    /// Processes of several types fail below one supervisor.
+    /// Actors of several types fail below one supervisor.
     FailingTree,
-    /// Processes fail repeatedly.
+    /// Actors fail repeatedly.
     CrashLoop,
     /// Children or entities have lost their state, or would lose it with their node.
     StateLost,
-    /// Messages or calls to the actors of a type time out, are not answered or not delivered,
-    /// cannot be read or are too large.
+    /// Messages or calls to the actors of a type go wrong: they time out, get no answer, are not
+    /// delivered, cannot be read, or are too large.
     MessagesFailing,
     /// An operation fails.
     OperationFailing,
-    /// An operation takes almost too long.
+    /// An operation comes close to its time limit.
     OperationSlow,
-    /// A child of the cluster was restarted almost too often.
+    /// A child of the cluster is close to its restart limit.
     RestartsShort,
-    /// Processes do not do their work for another reason.
+    /// Actors do not do their work for another reason, such as a pause.
     ProcessUnwell,
     /// Entities do not start, or cannot save their state.
     EntitiesFailing,
-    /// Processes of a sandbox ended with their node.
+    /// Actors of a sandbox ended with their node.
     SandboxLost,
-    /// Processes of a sandbox do not run, and do not start by themselves.
+    /// Actors of a sandbox do not run, and do not start by themselves.
     SandboxStopped,
-    /// Processes of a sandbox go on without it.
+    /// Actors of a sandbox keep running without their sandbox.
     SandboxOrphaned,
     /// A child of the cluster runs on the wrong node.
     ChildMisplaced,
-    /// The number of actors of a type, of tasks or of open files only rises, or the memory does.
+    /// The memory, or the number of actors of a type, of tasks or of open files, keeps growing.
     Growth,
     /// A node differs from the others.
     NodeDiffers,
-    /// A measurement suddenly differs from its past.
+    /// A measurement suddenly differs from its usual values.
     Anomaly,
-    /// A voter has left the cluster, and is still one.
+    /// A node has left the cluster, but is still a voter.
     VoterMissing,
     /// The nodes run different versions.
     VersionSkew,
-    /// Processes have failed.
+    /// Actors have failed.
     Failures,
-    /// The program has found a problem by itself.
+    /// A detector of the program has found a problem.
     Custom,
-    /// A remedy has not helped, and tries no more.
+    /// A remedy has not helped, and has given up.
     RemedyExhausted,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1304,11 +1313,11 @@ pub enum HealthVerdict {
     Healthy,
     /// An operator should look at something.
     Warning,
-    /// It is not known, because it does not answer.
+    /// The health is not known, because the node does not answer.
     Unknown,
-    /// A part does not work.
+    /// A part of the cluster or the node does not work.
     Degraded,
-    /// The whole does not work.
+    /// The cluster or the node as a whole does not work.
     Critical,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1319,13 +1328,13 @@ texts! {
     Degraded = "degraded", Critical = "critical", }
 }
 
-/// A version of a record that has no effect until it is kept.
+/// A version of a record that is held back: it has no effect until an operator keeps it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct HeldRow {
     /// True if another version is in effect.
     pub has_other_version: bool,
-    /// Identifies this version.
+    /// The id of this version.
     pub id: String,
     /// True if this version is the deletion of the record.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -1363,17 +1372,17 @@ pub struct JoinedEvent {
     pub message: Option<String>,
     /// The node on which the event happened.
     pub node: String,
-    /// Number of the event in the session on this node, from 1.
+    /// The position of the event among the events of the trace on this node, from 1.
     pub number: u64,
     /// Id of the message whose handler caused this event; known if the handler ran on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent_span_id: Option<String>,
-    /// The content of the message, shortened. Present if the session requests it and the message
-    /// type allows it by `#[message(show)]`.
+    /// The content of the message, shortened. Present if the trace requests payloads, and the
+    /// message type allows them with `#[message(show)]`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
-    /// The process. For `sent`, this is the sender, if known; otherwise the process to which the
-    /// event happened.
+    /// The actor. For `sent`, this is the sender, if known; otherwise the actor to which the event
+    /// happened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
     /// Id of the message, the same in all its events on every node.
@@ -1383,11 +1392,11 @@ pub struct JoinedEvent {
     /// has the same `span_id`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// The W3C trace that the message belongs to. The trace is the same for everything that one
-    /// request leads to.
+    /// The W3C trace that the message belongs to. All messages that one request causes have the
+    /// same id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
-    /// The Rust type of the process's actor, without its modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -1401,7 +1410,8 @@ pub struct JoinedEvent {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct JoinedSession {
-    /// The time by which the clock of the cluster is ahead; 0 if that is less than can be measured.
+    /// The time by which the clock of that cluster is ahead, in microseconds; 0 if the difference
+    /// is too small to measure.
     pub clock_ahead_us: i64,
     /// The name of the cluster.
     pub cluster: String,
@@ -1417,7 +1427,7 @@ pub struct JoinedSession {
 pub struct JoinedSessions {
     /// The clusters and nodes whose events are missing.
     pub failures: Vec<ClusterFailure>,
-    /// Remarks for people, such as which clusters have no session.
+    /// Notes about the result, such as which clusters have no session.
     #[serde(default, skip_serializing_if = "is_default")]
     pub notes: Vec<String>,
     /// Number of events in these sessions that were not read.
@@ -1434,7 +1444,7 @@ pub struct JoinedTrace {
     pub events: Vec<JoinedEvent>,
     /// The clusters and nodes whose events are missing.
     pub failures: Vec<ClusterFailure>,
-    /// Remarks for people, such as which clusters have no session.
+    /// Notes about the result, such as which clusters have no session.
     #[serde(default, skip_serializing_if = "is_default")]
     pub notes: Vec<String>,
     /// Number of events in these sessions that were not read.
@@ -1457,14 +1467,14 @@ pub struct JoinedTraceFile {
     pub trace_events: Vec<ChromeEvent>,
 }
 
-/// The lines that a node has had to forget.
+/// The log lines that a node has dropped to make room for newer ones.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LogCoverage {
     /// The time since which no line is missing (RFC 3339). Warnings and errors usually reach
     /// further back.
     pub complete_since: String,
-    /// Number of lines that newer ones have displaced, whether they would match or not.
+    /// Number of lines that were dropped, whether or not they match the filter.
     pub forgotten: u64,
     /// The node.
     pub node: String,
@@ -1497,22 +1507,23 @@ texts! {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LogLine {
-    /// The name of the actor that wrote the line, or that a line of Arsenal is about.
+    /// The name of the actor that wrote the line; for a line of Arsenal, the actor that the line is
+    /// about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
     /// The time by the clock of the node (RFC 3339).
     pub at: String,
     /// The level.
     pub level: LogLevel,
-    /// The message that it was handling, or the callback that was running.
+    /// The message that the actor was handling, or the callback that was running.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// Set in a line that stands for a gap in a stream: the number of lines that were not read.
+    /// Number of lines that a stream has skipped; present only in the line that marks the gap.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missed: Option<u64>,
     /// The node.
     pub node: String,
-    /// The operation whose request has led to the line.
+    /// The operation whose request caused the line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
     /// The id of the actor that wrote the line.
@@ -1520,18 +1531,18 @@ pub struct LogLine {
     pub pid: Option<String>,
     /// The file and the line of the statement, or else its module.
     pub place: String,
-    /// The id of that request.
+    /// The id of the request that caused the line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<String>,
     /// The text, followed by the fields. It may contain anything that a client has sent.
     pub text: String,
-    /// In a grouped list, the number of such lines on the node. This is the last of them.
+    /// In a grouped list, the number of equal lines on the node. The row shows the last of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub times: Option<u64>,
-    /// The id of its W3C trace.
+    /// The id of the request's W3C trace.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace: Option<String>,
-    /// Its Rust type, without modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -1546,7 +1557,7 @@ pub struct LogLines {
     pub gaps: Vec<LogCoverage>,
     /// The lines, the oldest first, by the clocks of their nodes.
     pub lines: Vec<LogLine>,
-    /// Number of earlier lines that match, too. `until` leads to them.
+    /// Number of earlier lines that also match. Use `until` to read them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub omitted: Option<u64>,
 }
@@ -1555,14 +1566,14 @@ pub struct LogLines {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct LookedAt {
-    /// Nodes that did not answer. Problems of their processes are not known.
+    /// Nodes that did not answer. The problems of their actors are not known.
     pub missing: Vec<String>,
     /// Number of nodes that answered.
     pub nodes: u64,
-    /// What could not be judged, and how to change that.
+    /// The things that could not be checked, and how to change that.
     #[serde(default, skip_serializing_if = "is_default")]
     pub not_judged: Vec<NotJudged>,
-    /// Number of processes on these nodes.
+    /// Number of actors on these nodes.
     pub processes: u64,
     /// Number of sandboxes that these nodes own.
     pub sandboxes: u64,
@@ -1591,20 +1602,20 @@ pub struct MeasurementHistory {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct MessageExample {
-    /// The time (RFC 3339).
+    /// The time at which the message went wrong (RFC 3339).
     pub at: String,
-    /// The operation or the handler that sent it.
+    /// The operation or the handler that sent the message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub caller: Option<String>,
-    /// The reason.
+    /// The reason why the message went wrong.
     pub detail: String,
     /// The name or the id of the recipient.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recipient: Option<String>,
-    /// The id of the request that led to it.
+    /// The id of the request that caused the message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<String>,
-    /// The node that counted it.
+    /// The node that counted the message.
     pub seen_by: String,
 }
 
@@ -1612,13 +1623,13 @@ pub struct MessageExample {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum MessageFate {
-    /// The time limit of the call was over before the reply.
+    /// The call reached its time limit before the reply arrived.
     TimedOut,
     /// The actor dropped the reply port or ended, or its node was lost.
     NotAnswered,
     /// The message reached no mailbox.
     NotDelivered,
-    /// The recipient cannot read the message, or the caller the reply.
+    /// The recipient cannot read the message, or the caller cannot read the reply.
     Unreadable,
     /// The message or its reply does not fit into a frame between nodes.
     TooLarge,
@@ -1646,13 +1657,13 @@ texts! {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct MessageProblem {
-    /// Their number since the start of the nodes that counted them.
+    /// Number of these messages since the start of the nodes that counted them.
     pub count: u64,
-    /// The last of them.
+    /// The last of these messages.
     pub last: MessageExample,
-    /// Their number in the last minute.
+    /// Number of these messages in the last minute.
     pub last_minute: u64,
-    /// The way.
+    /// The way in which the messages went wrong.
     pub outcome: MessageFate,
 }
 
@@ -1666,19 +1677,20 @@ pub struct MessageRow {
     /// The mean duration of the handler in the last minute, from samples, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mean_ms: Option<f64>,
-    /// The name of the message; absent if it is not known, as for those that were left in a
+    /// The name of the message; absent if it is not known, as for messages that were left in a
     /// mailbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
     /// The node of the recipients, or that of the sender if there was no recipient.
     pub node: String,
-    /// A bound on the 99th percentile of these durations, at most twice too high, in ms.
+    /// An upper bound on the 99th percentile of the handler's duration, at most twice the true
+    /// value, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p99_ms: Option<f64>,
     /// Handled messages per second in the last minute.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub per_s: Option<f64>,
-    /// The ways in which such messages have gone wrong.
+    /// The ways in which these messages have gone wrong.
     #[serde(default, skip_serializing_if = "is_default")]
     pub problems: Vec<MessageProblem>,
     /// The problems in a few words.
@@ -1693,8 +1705,8 @@ pub struct MessageRow {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct MessageTable {
-    /// The actors that have got the most messages in the last seconds, at most three of a type on
-    /// each node.
+    /// The actors that received the most messages in the last few seconds; at most three of a type
+    /// on each node.
     pub busiest: Vec<BusyActor>,
     /// One row for each type, message and node: first those with problems in the last minute, then
     /// the most frequent.
@@ -1708,12 +1720,13 @@ pub struct MessageTable {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Missed {
-    /// The node was restarted since the last event. Its events since then follow, as far as they
+    /// The node was restarted since the last event. Its events since the restart follow, if they
     /// are still in its log.
     Restarted,
-    /// The last event came from another node, whose numbers mean nothing here. New events follow.
+    /// The last event came from another node, whose event numbers do not apply to this node. New
+    /// events follow.
     OtherNode,
-    /// The log no longer holds all of them. The events that it still holds follow.
+    /// The log no longer holds all of the missed events. The events that it still holds follow.
     Forgotten,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1724,11 +1737,11 @@ texts! {
     }
 }
 
-/// An operation that shows more or helps, ready to be sent.
+/// A suggested next step: an operation that shows more or repairs a problem, ready to be sent.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NextOperation {
-    /// The body; absent if it needs none.
+    /// The request body; absent if the operation needs none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub body: Option<BTreeMap<String, Value>>,
     /// Short description of the operation.
@@ -1749,12 +1762,12 @@ pub struct NodeHealth {
     pub at: String,
     /// The problems that concern the node, the worst first.
     pub findings: Vec<Finding>,
-    /// Its last measurements; absent if it does not answer.
+    /// The last measurements of the node; absent if it does not answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub measurements: Option<NodeMeasurements>,
     /// The node.
     pub node: String,
-    /// Its health.
+    /// The health of the node.
     pub status: HealthVerdict,
 }
 
@@ -1779,7 +1792,7 @@ pub struct NodeInfo {
     /// The process id in the operating system.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub os_process: Option<u32>,
-    /// The numbers of processes on the node.
+    /// The numbers of actors on the node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub processes: Option<ProcessCounts>,
     /// The program that the node is part of, with its version.
@@ -1796,7 +1809,7 @@ pub struct NodeInfo {
     /// The role of the node in quorum decisions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub role: Option<Role>,
-    /// The sandbox that the node runs, if another node has started it for that alone.
+    /// The sandbox that the node runs, if another node has started it only for that sandbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<String>,
     /// The time since which the status holds (RFC 3339).
@@ -1827,11 +1840,11 @@ pub struct NodeMeasurements {
     pub values: BTreeMap<String, f64>,
 }
 
-/// The state of a session on one node.
+/// The state of a trace on one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NodeSession {
-    /// Reason for the end; absent while the session runs.
+    /// Reason for the end; absent while the trace runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended: Option<SessionEnd>,
     /// Time of the end (RFC 3339).
@@ -1855,7 +1868,7 @@ pub enum NodeStatus {
     Down,
     /// Other nodes can reach the node, but this node cannot.
     Partitioned,
-    /// The node left on purpose.
+    /// The node has left the cluster gracefully.
     Left,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1866,15 +1879,15 @@ texts! {
     "partitioned", Left = "left", }
 }
 
-/// Something about which there can be no findings, because it is not measured.
+/// Something that cannot be checked for problems, because it is not measured.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NotJudged {
-    /// The step that would measure them.
+    /// The step that would let Arsenal check it.
     pub advice: String,
-    /// Their number; 0 if none was seen at all.
+    /// Number of such things; 0 if none was seen at all.
     pub count: u64,
-    /// Short description.
+    /// A short description of what is not checked.
     pub summary: String,
     /// The kind of thing: `actors`, `mailboxes`, `runtime` or `detectors`.
     pub what: String,
@@ -1884,7 +1897,8 @@ pub struct NotJudged {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct OperationRun {
-    /// The time from the start until now, or until the end; absent if the run is lost.
+    /// The time from the start until now, or until the end of the run, in ms; absent if the run is
+    /// lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elapsed_ms: Option<u64>,
     /// The reason why the run has failed or is lost.
@@ -1892,15 +1906,15 @@ pub struct OperationRun {
     pub error: Option<crate::Problem>,
     /// The id, for `operation.inspect_run` and `operation.cancel_run`.
     pub id: String,
-    /// The operation; absent if the run is lost.
+    /// The name of the operation; absent if the run is lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// The last report of the function.
+    /// The last progress that the operation reported.
     pub progress: OperationRunProgress,
-    /// Says whether the function ran; absent until the run has ended.
+    /// Says whether the operation ran; absent until the run has ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ran: Option<Ran>,
-    /// The answer of the function, once it has returned one. A cancelled run may have one, too.
+    /// The answer of the operation, once it has returned one. A cancelled run may have one, too.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub result: Option<Value>,
     /// The time of the start (RFC 3339); absent if the run is lost.
@@ -1909,7 +1923,7 @@ pub struct OperationRun {
     /// The caller that started the run; absent if the run is lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub started_by: Option<String>,
-    /// The state.
+    /// The state of the run.
     pub state: OperationRunState,
 }
 
@@ -1917,13 +1931,13 @@ pub struct OperationRun {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct OperationRunProgress {
-    /// Number of parts of the work that are done.
+    /// Number of units of work that are done.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done: Option<u64>,
-    /// The current step, for people.
+    /// A description of the current step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,
-    /// Number of all parts, if it is known.
+    /// Total number of units of work, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub total: Option<u64>,
 }
@@ -1932,17 +1946,17 @@ pub struct OperationRunProgress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum OperationRunState {
-    /// The function runs.
+    /// The operation is running.
     Running,
-    /// The function was asked to stop, and still runs.
+    /// The operation was asked to stop, and is still running.
     Cancelling,
-    /// The function has returned its result.
+    /// The operation has returned its result.
     Succeeded,
-    /// The function has returned an error, has panicked or has reached its time limit.
+    /// The operation has returned an error, has panicked or has reached its time limit.
     Failed,
-    /// The function has stopped early, because it was asked to.
+    /// The operation has stopped early, because it was asked to.
     Cancelled,
-    /// The server that had the run has ended or does not answer, so the outcome is unknown.
+    /// The server that ran the operation has stopped or does not answer, so the outcome is unknown.
     Lost,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1961,7 +1975,7 @@ pub struct OperationRuns {
     pub items: Vec<OperationRun>,
     /// Number of all runs that match.
     pub total: u64,
-    /// The servers that did not answer, so that their runs are missing.
+    /// The servers that did not answer. Their runs are missing from the list.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unanswered: Vec<String>,
 }
@@ -1978,52 +1992,52 @@ pub struct PartitionSide {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct PastMessage {
-    /// The beginning of the handler, up to 0.2 s too early (RFC 3339).
+    /// The time at which the handler began (RFC 3339); it may be up to 0.2 s too early.
     pub at: String,
     /// The name of the message, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The number of the message in the life of the process, from 1.
+    /// The position of the message among all that the actor has handled, from 1.
     pub number: u64,
-    /// Its content, if a trace with payloads was running.
+    /// The content of the message, if a trace with payloads was running.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
-    /// The process.
+    /// The id of the actor.
     pub pid: String,
-    /// The trace of its request, if a trace session was running. `log.search` finds the lines of
-    /// that request by it.
+    /// The trace id of the message's request, if a trace was running. `log.search` finds the lines
+    /// of that request by this id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace: Option<String>,
 }
 
-/// A process that runs or has ended.
+/// An actor that is running or has ended.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct PastProcess {
-    /// `stopped`, `killed` or `failed`; absent while it runs.
+    /// The way in which the actor ended: `stopped`, `killed` or `failed`; absent while it runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub end: Option<String>,
-    /// Its end (RFC 3339); absent while it runs.
+    /// The time at which the actor ended (RFC 3339); absent while it runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<String>,
-    /// The error of its failure.
+    /// The error with which the actor failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
-    /// The place in the source of its panic.
+    /// The source location of the panic, if the actor panicked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub location: Option<String>,
     /// Number of messages that were left in its mailbox, if they were counted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost_messages: Option<u64>,
-    /// Its name, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Its id.
+    /// The id of the actor.
     pub pid: String,
-    /// The reason for which Arsenal stopped it, if that was a lack of messages.
+    /// The reason for the stop; present if Arsenal stopped the actor because it was idle.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Its start (RFC 3339).
+    /// The time at which the actor started (RFC 3339).
     pub started_at: String,
     /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
@@ -2034,38 +2048,39 @@ pub struct PastProcess {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct PlannedMove {
-    /// The node that it is on; absent if it does not run.
+    /// The node that the child is on; absent if it does not run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
     /// The child.
     pub name: String,
-    /// The reason why its state would not get there, or why that is not known.
+    /// The reason why the child's state would be lost in the move, or why that is not known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub obstacle: Option<String>,
-    /// The node that it would move to; absent if no other node fits, so that it would not run.
+    /// The node that the child would move to; absent if no other node fits, so that it would not
+    /// run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }
 
-/// The numbers of processes on a node.
+/// The numbers of actors on a node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ProcessCounts {
-    /// The same for each type in `by_type` whose processes used any thread time.
+    /// The busy share of each type in `by_type` whose actors used any thread time.
     #[serde(default, skip_serializing_if = "is_default")]
     pub busy_by_type: BTreeMap<String, f64>,
-    /// The thread time that instrumented processes used between the last two measurements, divided
-    /// by wall time: 1 is one thread all the time. Absent before the second measurement.
+    /// The thread time that instrumented actors used between the last two measurements, divided by
+    /// wall time: 1 means that one thread was always busy. Absent before the second measurement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub busy_share: Option<f64>,
-    /// Number of processes of each type, if the type is known. At most 50 types.
+    /// Number of actors of each type, if the type is known. At most 50 types.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_type: Option<BTreeMap<String, u64>>,
-    /// Number of Arsenal's internal processes: they carry frames between nodes, or supervise other
-    /// processes.
+    /// Number of Arsenal's internal actors, which carry messages between nodes or supervise other
+    /// actors.
     #[serde(default)]
     pub internal: u64,
-    /// Number of Arsenal's internal processes of each type that `by_type` counts.
+    /// Number of Arsenal's internal actors of each type that `by_type` counts.
     #[serde(default, skip_serializing_if = "is_default")]
     pub internal_by_type: BTreeMap<String, u64>,
     /// Number of actors that were started through Arsenal.
@@ -2074,7 +2089,7 @@ pub struct ProcessCounts {
     pub total: u64,
 }
 
-/// A process that failed.
+/// An actor that failed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ProcessFailure {
@@ -2082,31 +2097,31 @@ pub struct ProcessFailure {
     pub at: String,
     /// The error message.
     pub error: String,
-    /// Number of messages that the process had handled.
+    /// Number of messages that the actor had handled.
     pub handled: u64,
-    /// The place in the source of the panic; absent if the process failed with an error.
+    /// The source location of the panic; absent if the actor failed with an error.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub location: Option<String>,
-    /// Number of messages that were left in its mailbox, or in all mailboxes of a group; absent if
-    /// they are not counted.
+    /// Number of messages that were left in the mailbox, or in all mailboxes of a grouped row;
+    /// absent if they are not counted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost_messages: Option<u64>,
-    /// The message that it was handling, or the callback that was running, if the name is known.
+    /// The message that the actor was handling, or the callback that was running, if the name is
+    /// known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The name of the process in Arsenal or ractor.
+    /// The name of the actor in Arsenal or ractor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The node that the process ran on.
+    /// The node that the actor ran on.
     pub node: String,
-    /// The id of the process, which is never reused.
+    /// The id of the actor, which is never reused.
     pub pid: String,
-    /// For how long the process had run, in ms.
+    /// Time for which the actor had run, in ms.
     pub ran_ms: u64,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor.
     pub restarts: u32,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<String>,
     /// In a grouped list, the number of equal failures on the node. The row shows the last of them.
@@ -2121,13 +2136,14 @@ pub struct ProcessFailure {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ProcessHistory {
-    /// The last log lines, the oldest first; absent if the program keeps none. `log.search` has
-    /// more.
+    /// The last log lines, the oldest first; absent if the program keeps no log lines. `log.search`
+    /// finds more.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<LogLine>>,
-    /// The last 16 messages of each of them, the oldest first.
+    /// The last 16 messages of each of these actors, the oldest first.
     pub messages: Vec<PastMessage>,
-    /// The process with the id, or the last three with the name, the latest first.
+    /// The actor with the requested id, or the last three actors with the requested name, the
+    /// latest first.
     pub processes: Vec<PastProcess>,
 }
 
@@ -2135,7 +2151,8 @@ pub struct ProcessHistory {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ProcessType {
-    /// The time for which the handlers have lately kept threads busy; 1 is one thread all the time.
+    /// The number of threads that the handlers have recently kept busy, on average; 1 is one thread
+    /// all the time.
     pub busy_share: f64,
     /// Number of actors that have failed since the start.
     pub failed: u64,
@@ -2148,8 +2165,8 @@ pub struct ProcessType {
     pub unhealthy: u64,
 }
 
-/// The quorum verdict and the voters that it is based on. Problems of a cluster contain it as
-/// `cluster`.
+/// The quorum verdict and the voters that it is based on. Errors that the quorum causes contain
+/// it in the member `cluster`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Quorum {
@@ -2165,15 +2182,15 @@ pub struct Quorum {
     pub verdict: Verdict,
 }
 
-/// A log level that is raised for some actors on one node.
+/// A log level that was raised for some actors on one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RaisedLevel {
     /// The name or the id of the actor, if one was given.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
-    /// Number of matching actors when the level was raised. It also applies to those that start
-    /// later.
+    /// Number of actors that matched when the level was raised. The level also applies to matching
+    /// actors that start later.
     pub actors: u64,
     /// The most verbose level that is kept.
     pub level: LogLevel,
@@ -2183,7 +2200,7 @@ pub struct RaisedLevel {
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
-    /// The end (RFC 3339).
+    /// The time at which the level returns to normal (RFC 3339).
     pub until: String,
 }
 
@@ -2234,9 +2251,10 @@ pub struct RecentChange {
     /// The child or entity, if the change is a step of its life, such as a move.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
-    /// The time (RFC 3339). A change that is repeated keeps the time of the first one.
+    /// The time of the change (RFC 3339). A change that is repeated keeps the time of the first
+    /// one.
     pub at: String,
-    /// The node that saw it.
+    /// The node that saw the change.
     pub node: String,
     /// The change in one sentence.
     pub summary: String,
@@ -2275,7 +2293,7 @@ pub struct RemedyAttempt {
     /// The error of the call.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
-    /// The reason for which the rule has given up on the target after this attempt.
+    /// The reason why the rule gave up on the target after this attempt.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exhausted: Option<String>,
     /// The finding just before the decision, with the line at which the handler waited.
@@ -2287,7 +2305,7 @@ pub struct RemedyAttempt {
     pub node: Option<String>,
     /// The current state, or the result.
     pub outcome: RemedyOutcome,
-    /// The affected process, if the finding names a process.
+    /// The affected actor, if the finding names one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub process: Option<String>,
     /// The number of the proposal whose approval has led to this attempt.
@@ -2299,9 +2317,10 @@ pub struct RemedyAttempt {
     pub round: u32,
     /// The name of the rule.
     pub rule: String,
-    /// The position of the step in the rule, from 1. The `undo` of the rule has 0.
+    /// The position of the step in the rule, from 1; 0 stands for the rule's `undo`.
     pub step: u64,
-    /// The target, by which the budget counts: a child, the actors of a type on a node, or a node.
+    /// The target against which the budget is counted: a child, the actors of a type on a node, or
+    /// a node.
     pub target: String,
 }
 
@@ -2313,7 +2332,8 @@ pub struct RemedyBudget {
     pub attempts: u32,
     /// The pause after the first attempt, in seconds. The pause doubles with each further attempt.
     pub pause_s: u32,
-    /// The time without the finding after which the count of attempts begins again, in seconds.
+    /// The time without the finding after which the count of attempts starts again from zero, in
+    /// seconds.
     pub period_s: u32,
 }
 
@@ -2340,7 +2360,7 @@ pub struct RemedyCondition {
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
     /// Limits the rule to actors of this type, named without modules. For all types, leave the key
-    /// out;
+    /// out.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -2360,7 +2380,7 @@ pub struct RemedyConditionInput {
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
     /// Limits the rule to actors of this type, named without modules. For all types, leave the key
-    /// out;
+    /// out.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -2370,9 +2390,11 @@ pub struct RemedyConditionInput {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RemedyGuard {
-    /// Nothing is done if more than a third of the nodes, or of the actors of a type, is affected.
+    /// The rule does not act if more than a third of the nodes, or of the actors of a type, are
+    /// affected.
     CommonCause,
-    /// Nothing is done while versions differ, nor for two minutes after a node has left or started.
+    /// The rule does not act while nodes run different versions, or for two minutes after a node
+    /// has left or started.
     Upgrade,
     /// A value that this version of the client does not know.
     Other(String),
@@ -2382,7 +2404,7 @@ texts! {
     RemedyGuard { CommonCause = "common_cause", Upgrade = "upgrade", }
 }
 
-/// The behaviour of a rule when a step is due.
+/// The action that a rule takes when a step is due.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RemedyMode {
@@ -2410,7 +2432,7 @@ pub enum RemedyOutcome {
     WouldHave,
     /// The proposal waits for an approval.
     Proposed,
-    /// The proposal was approved, and has become an attempt.
+    /// The proposal was approved, and its call was made as a new attempt.
     Approved,
     /// The proposal was rejected.
     Rejected,
@@ -2418,11 +2440,11 @@ pub enum RemedyOutcome {
     Withdrawn,
     /// The attempt is stored, and the call has not ended.
     Running,
-    /// The call has ended, and the rule checks that the finding stays away.
+    /// The call has ended, and the rule is checking that the finding does not come back.
     Proving,
-    /// The finding has stayed away.
+    /// The finding has not come back.
     Helped,
-    /// The finding has stayed, or has come back.
+    /// The finding has remained, or has come back.
     NotHelped,
     /// The finding could not be checked, or might have ended by itself, so the effect of the call
     /// is unknown.
@@ -2448,14 +2470,14 @@ texts! {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RemedyOverview {
-    /// Number of attempts that this limit still allows.
+    /// Number of attempts that the hourly limit still allows.
     pub attempts_left: u64,
     /// Maximum number of attempts of all rules in an hour.
     pub attempts_per_hour: u64,
-    /// The reason for which this node can neither act nor record.
+    /// The reason why this node can neither act nor record decisions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
-    /// The pause, while all remedies are paused.
+    /// The pause of all remedies; absent if they are not paused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paused: Option<RemedyPause>,
     /// The rules, sorted by name.
@@ -2484,7 +2506,7 @@ pub struct RemedyRow {
     /// The caller with whose rights the rule acts; absent for a built-in rule without changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub author: Option<String>,
-    /// The reason for which the rule cannot be used.
+    /// The reason why the rule cannot be used.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
     /// The targets on which the rule has given up.
@@ -2507,25 +2529,28 @@ pub struct RemedyRow {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RemedyRule {
-    /// The time for which the finding must have lasted, in seconds. The finding must also have
-    /// become an alert.
+    /// The time for which the finding of an alert must have lasted before the rule acts, in
+    /// seconds.
     pub after_s: u32,
-    /// The limits for each target.
+    /// The limits on the attempts for each target.
     pub budget: RemedyBudget,
-    /// The names of the experiments on whose findings the rule acts, in any mode but `off`.
+    /// The names of the experiments whose findings the rule acts on, in any mode except `off`.
     #[serde(default)]
     pub experiments: Vec<String>,
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call
+    /// itself.
     pub mode: RemedyMode,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in
+    /// seconds.
     pub proof_s: u32,
     /// The operations, in the order in which the rule tries them. The last step is repeated until
     /// the budget is spent.
     pub steps: Vec<RemedyStep>,
-    /// The operation that takes the steps back, once the finding has stayed away.
+    /// The operation that undoes the steps once the finding has stayed away.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undo: Option<RemedyStep>,
-    /// The guards that are switched off.
+    /// The guards that are switched off. A guard holds the rule back, for example during an
+    /// upgrade.
     #[serde(default)]
     pub unguarded: Vec<RemedyGuard>,
     /// The alerts that the rule answers.
@@ -2536,8 +2561,9 @@ pub struct RemedyRule {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RemedyStep {
-    /// The arguments by name, with `$node`, `$process` and `$child` as whole values. By default,
-    /// the arguments with which the finding offers the operation.
+    /// The arguments by name. A whole value may be one of the placeholders `$node`, `$process` (the
+    /// actor id) and `$child`. By default, the rule uses the arguments with which the finding
+    /// offers the operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub arguments: Option<BTreeMap<String, Value>>,
     /// The name of the operation.
@@ -2554,7 +2580,7 @@ pub struct Resources {
     /// Load average of the machine over one minute.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub load_one_minute: Option<f64>,
-    /// Resident memory of the process in bytes.
+    /// Resident memory of the node's process in bytes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub memory_bytes: Option<u64>,
 }
@@ -2563,7 +2589,7 @@ pub struct Resources {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Restored {
-    /// Number of records that stayed as they were.
+    /// Number of records that were left unchanged.
     pub kept: u64,
     /// The named tokens that the restore has made valid. Revoke again those that were revoked after
     /// the backup was taken.
@@ -2595,7 +2621,7 @@ texts! {
 pub struct SamplingRate {
     /// Time between two samples, in ms.
     pub every_ms: u32,
-    /// The reason.
+    /// The reason for this rate.
     pub reason: SamplingReason,
 }
 
@@ -2617,7 +2643,7 @@ texts! {
     SamplingReason { Watched = "watched", Trouble = "trouble", Calm = "calm", }
 }
 
-/// A number that each node measures about itself.
+/// A measurement that each node takes of itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Series {
@@ -2625,7 +2651,7 @@ pub enum Series {
     CpuPercent,
     /// Resident memory of the process.
     MemoryBytes,
-    /// Used memory in percent of what the container or the machine has.
+    /// Used memory, in percent of the memory of the container or the machine.
     MemoryPercent,
     /// Load average of the machine over one minute.
     Load,
@@ -2639,13 +2665,13 @@ pub enum Series {
     ReceivedBytesPerS,
     /// Bytes that the network interfaces of the machine send in a second.
     SentBytesPerS,
-    /// Used space in percent of the disk of the data directory.
+    /// Used space on the disk of the data directory, in percent.
     DiskPercent,
     /// Share of time for which the threads of the runtime are busy, in percent.
     RuntimeBusyPercent,
     /// Tasks that wait for a thread of the runtime.
     RuntimeQueue,
-    /// Time for which a task that is due waits for a thread of the runtime.
+    /// Time for which a task that is ready waits for a thread of the runtime.
     RuntimeDelayMs,
     /// Actors.
     Actors,
@@ -2659,14 +2685,14 @@ pub enum Series {
     RestartsPerS,
     /// Operations that end in a second.
     OperationsPerS,
-    /// Operations that fail in a second, without those that refuse a request for a reason of the
+    /// Operations that fail in a second, not counting requests that are refused because of the
     /// caller.
     OperationErrorsPerS,
     /// Frames that go to other nodes in a second.
     FramesPerS,
     /// The longest round-trip time to another node.
     RoundTripMs,
-    /// Other nodes that gossip hears.
+    /// Other nodes whose gossip arrives.
     GossipNodes,
     /// The 99th percentile of the durations of operations.
     OperationP99Ms,
@@ -2700,7 +2726,7 @@ texts! {
 #[non_exhaustive]
 pub struct SeriesHistory {
     /// The values of all nodes together: their sum, or their average for shares and times. A
-    /// percentile is that of all durations, not an average.
+    /// percentile is computed from the durations of all nodes, and is not an average.
     pub all: Vec<Option<f64>>,
     /// The series.
     pub name: Series,
@@ -2710,17 +2736,17 @@ pub struct SeriesHistory {
     pub unit: Unit,
 }
 
-/// The reason why a session is over on a node.
+/// The reason why a trace has ended on a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SessionEnd {
-    /// The duration of the session was over.
+    /// The trace reached its duration.
     Time,
-    /// The session had reached its maximum number of events.
+    /// The trace reached its maximum number of events.
     Events,
-    /// The session was ended on request.
+    /// The trace was stopped on request.
     Request,
-    /// The only process that the session traced has ended.
+    /// The only traced actor has ended.
     ProcessEnded,
     /// A value that this version of the client does not know.
     Other(String),
@@ -2731,28 +2757,28 @@ texts! {
     "process_ended", }
 }
 
-/// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+/// A silence, which suppresses the notifications of matching alerts for a while.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Silence {
-    /// Only this alert.
+    /// Silences only the alert with this id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alert: Option<String>,
-    /// The caller.
+    /// The caller who created the silence.
     pub by: String,
-    /// Only alerts of this kind.
+    /// Silences only alerts with this finding code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<FindingCode>,
-    /// Identifier.
+    /// The id of the silence.
     #[serde(default)]
     pub id: String,
-    /// Only alerts that concern this node.
+    /// Silences only alerts that affect this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// The reason, for others.
+    /// The reason for the silence, for other operators.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The time at which it ends, in ms since 1970.
+    /// The time at which the silence ends, in ms since 1970.
     pub until_ms: i64,
 }
 
@@ -2776,14 +2802,15 @@ pub struct StackFrame {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct StateSize {
-    /// Its name, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The actor.
     pub pid: String,
-    /// The size of its state as JSON, in bytes. The measurement stops at 64 MiB, or after 1.5 s.
+    /// The size of the actor's state as JSON, in bytes. The measurement stops at 64 MiB, or after
+    /// 1.5 s.
     pub state_bytes: u64,
-    /// Its Rust type, without modules.
+    /// The Rust type of the actor, without modules.
     #[serde(rename = "type")]
     pub type_: String,
 }
@@ -2794,14 +2821,14 @@ pub struct StateSize {
 pub struct StateSizes {
     /// Number of actors that were measured.
     pub measured: u64,
-    /// Number of actors whose state cannot be measured: it does not derive `ArsenalState`, or they
-    /// have `#[observed]`.
+    /// Number of actors whose state cannot be measured, because it does not derive `ArsenalState`
+    /// or the actor uses `#[observed]`.
     pub not_measurable: u64,
     /// The actors, the largest first.
     pub processes: Vec<StateSize>,
     /// The sum over all actors that were measured, in bytes.
     pub total_bytes: u64,
-    /// Number of actors that were busy, or whose turn did not come in time.
+    /// Number of actors that were not measured, because they were busy or the time ran out.
     pub unanswered: u64,
 }
 
@@ -2817,32 +2844,32 @@ pub enum ThresholdName {
     HandlingMs,
     /// Number of failures in a row of actors of one type below one supervisor.
     FailuresInARow,
-    /// Used memory in percent of what the container or the machine has.
+    /// Used memory, in percent of the memory of the container or the machine.
     MemoryPercent,
     /// Open files and connections in percent of their limit.
     OpenFilesPercent,
-    /// Used space in percent of the disk of the data directory.
+    /// Used space on the disk of the data directory, in percent.
     DiskPercent,
     /// Failed runs of an operation in percent of all its runs in the last minute.
     OperationErrorsPercent,
-    /// Runs of an operation that took more than half of its time limit, in percent of all in the
-    /// last minute.
+    /// Runs of an operation that took more than half of its time limit, in percent of all its runs
+    /// in the last minute.
     OperationSlowPercent,
     /// Difference between the clocks of two nodes, in ms.
     ClockSkewMs,
-    /// Time for which a finding lasts before it becomes an alert, in seconds: for warnings, and for
-    /// critical ones.
+    /// Time for which a finding must last before it becomes an alert, in seconds: one value for
+    /// warnings, and one for critical findings.
     AlertAfterS,
-    /// Time after the end of a finding until its alert ends, in seconds: for warnings, and for
-    /// critical ones.
+    /// Time from the end of a finding to the end of its alert, in seconds: one value for warnings,
+    /// and one for critical findings.
     AlertEndsAfterS,
-    /// Number of actors of a type, while that number only rises.
+    /// Number of actors of a type, while that number keeps growing.
     GrowingActors,
-    /// Number of tasks of the runtime that are no actors, while that number only rises.
+    /// Number of tasks of the runtime other than actors, while that number keeps growing.
     GrowingTasks,
-    /// Number of open files and connections, while that number only rises.
+    /// Number of open files and connections, while that number keeps growing.
     GrowingFiles,
-    /// Resident memory of the process while it only rises, in MB.
+    /// Resident memory of the process while it keeps growing, in MB.
     GrowingMemoryMb,
     /// Messages or calls of one kind that went wrong, in percent of all of that kind in the last
     /// minute.
@@ -2863,27 +2890,28 @@ texts! {
     "growing_memory_mb", MessageErrorsPercent = "message_errors_percent", }
 }
 
-/// A threshold, as operations show it.
+/// A threshold with its current and its default values.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ThresholdRow {
-    /// The value from which on it is critical.
+    /// The value at which a finding is critical.
     pub critical: u64,
-    /// The value of `critical` that holds if nobody has changed it.
+    /// The default of `critical`.
     pub default_critical: u64,
-    /// The value of `warning` that holds if nobody has changed it.
+    /// The default of `warning`.
     pub default_warning: u64,
-    /// The meaning.
+    /// The quantity that the threshold limits.
     pub description: String,
     /// True if an operator has changed the values.
     pub is_changed: bool,
-    /// The name.
+    /// The name of the threshold.
     pub name: ThresholdName,
-    /// The type of the actors to which the values apply; absent if they apply to all others.
+    /// The actor type to which the values apply; absent if they apply to all types without values
+    /// of their own.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
-    /// The value from which on it is a warning.
+    /// The value at which a finding is a warning.
     pub warning: u64,
 }
 
@@ -2898,15 +2926,15 @@ pub struct Topology {
     /// The groups of members that cannot reach each other; empty if there is only one group.
     /// Members that are down belong to no group.
     pub partitions: Vec<PartitionSide>,
-    /// The program's own settings on each node that answered, by flag, without secret ones. Present
-    /// if they were asked for.
+    /// The program's own settings on each node that answered, by flag, without secrets. Present
+    /// only with `include_settings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub settings: Option<BTreeMap<String, BTreeMap<String, String>>>,
     /// The time of this snapshot (RFC 3339).
     pub updated_at: String,
 }
 
-/// One event of a session.
+/// One event of a trace.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TraceEvent {
@@ -2929,17 +2957,17 @@ pub struct TraceEvent {
     pub message: Option<String>,
     /// The node on which the event happened.
     pub node: String,
-    /// Number of the event in the session on this node, from 1.
+    /// The position of the event among the events of the trace on this node, from 1.
     pub number: u64,
     /// Id of the message whose handler caused this event; known if the handler ran on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent_span_id: Option<String>,
-    /// The content of the message, shortened. Present if the session requests it and the message
-    /// type allows it by `#[message(show)]`.
+    /// The content of the message, shortened. Present if the trace requests payloads, and the
+    /// message type allows them with `#[message(show)]`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
-    /// The process. For `sent`, this is the sender, if known; otherwise the process to which the
-    /// event happened.
+    /// The actor. For `sent`, this is the sender, if known; otherwise the actor to which the event
+    /// happened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
     /// Id of the message, the same in all its events on every node.
@@ -2949,11 +2977,11 @@ pub struct TraceEvent {
     /// has the same `span_id`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// The W3C trace that the message belongs to. The trace is the same for everything that one
-    /// request leads to.
+    /// The W3C trace that the message belongs to. All messages that one request causes have the
+    /// same id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
-    /// The Rust type of the process's actor, without its modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -2976,9 +3004,9 @@ pub struct TraceEvents {
     /// Number of events that are missing from the list: those beyond its limit, and those that a
     /// node did not return.
     pub omitted: u64,
-    /// The session.
+    /// The trace.
     pub session: TraceSession,
-    /// The events summed up by handler and sender, if that was asked for. `events` is then empty.
+    /// A summary of the events by handler and sender, if it was requested. `events` is then empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub summary: Option<Vec<TracedHandler>>,
 }
@@ -2987,9 +3015,9 @@ pub struct TraceEvents {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TraceKind {
-    /// A message was sent to or by a traced process.
+    /// A message was sent to or by a traced actor.
     Sent,
-    /// A process took the message from its mailbox.
+    /// An actor took the message from its mailbox.
     Received,
     /// The handler of the message ended.
     Handled,
@@ -2997,9 +3025,9 @@ pub enum TraceKind {
     Replied,
     /// The handler of the message failed, panicked or was killed.
     Failed,
-    /// A process began to start. Its type is traced, or a traced handler spawned the process.
+    /// An actor began to start. Its type is traced, or a traced handler spawned the actor.
     Spawned,
-    /// A traced process ended. There is no such event for a process that is only followed.
+    /// A traced actor ended. There is no such event for an actor that is only followed.
     Stopped,
     /// A value that this version of the client does not know.
     Other(String),
@@ -3010,26 +3038,26 @@ texts! {
     "replied", Failed = "failed", Spawned = "spawned", Stopped = "stopped", }
 }
 
-/// A session on all nodes.
+/// A trace on all nodes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TraceSession {
-    /// Time in ms after which the session ends on each node.
+    /// Time after which the trace ends on each node, in ms.
     pub duration_ms: u32,
     /// Number of events on all nodes that answered.
     pub events: u64,
-    /// The session.
+    /// The id of the trace.
     pub id: String,
-    /// True if the session still runs on any node.
+    /// True if the trace still runs on any node.
     pub is_running: bool,
-    /// Number of events after which the session ends on a node.
+    /// Number of events after which the trace ends on a node.
     pub max_events: u32,
     /// Names of the messages that are traced; empty for all messages.
     #[serde(default, skip_serializing_if = "is_default")]
     pub messages: Vec<String>,
-    /// State of the session on each node.
+    /// State of the trace on each node.
     pub nodes: BTreeMap<String, NodeSession>,
-    /// The processes whose messages are traced.
+    /// The actors whose messages are traced.
     pub on: Traced,
     /// True if events show the content of messages whose type allows that.
     pub payloads: bool,
@@ -3037,7 +3065,7 @@ pub struct TraceSession {
     pub sampling: f64,
 }
 
-/// The processes whose messages a session traces.
+/// The actors whose messages are traced.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Traced {
@@ -3050,7 +3078,8 @@ pub struct Traced {
     pub type_: Option<String>,
 }
 
-/// The messages of one name that the actors of one type got from one kind of sender.
+/// The traced messages that have the same name, the same type of recipient and the same type of
+/// sender.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TracedHandler {
@@ -3076,7 +3105,7 @@ pub struct TracedHandler {
     pub payload: Option<String>,
     /// Number of messages whose handlers began.
     pub received: u64,
-    /// The trace of that message, by which `log.search` finds its lines.
+    /// The W3C trace id of that message, by which `log.search` finds its log lines.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
     /// The Rust type of the recipients, without its modules.
@@ -3087,13 +3116,13 @@ pub struct TracedHandler {
     pub waited_max_us: Option<u64>,
 }
 
-/// One process whose messages are traced.
+/// One actor whose messages are traced.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TracedProcess {
-    /// True if everything that its messages lead to is traced, too, on all nodes.
+    /// True if all messages that the actor's messages cause are traced too, on all nodes.
     pub follow: bool,
-    /// The process.
+    /// The id of the actor.
     pub pid: String,
 }
 
@@ -3126,19 +3155,19 @@ texts! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Verdict {
-    /// The node is alone by configuration: everything is allowed.
+    /// The node is configured to run alone, so it needs no quorum.
     Solo,
-    /// No quorum has been seen since the start.
+    /// The node has not reached a majority of the voters since it started.
     Forming,
     /// All voters answer.
     Whole,
-    /// More than half of the voters answer, for long enough.
+    /// More than half of the voters answer, and have done so for long enough.
     Majority,
     /// At most half of the voters answer.
     Minority,
     /// More than half of the voters answer, but not yet for long enough.
     Unstable,
-    /// Two authorities were seen.
+    /// Two groups of nodes, with different voter lists, claim to decide for the cluster.
     SplitBrain,
     /// A value that this version of the client does not know.
     Other(String),
@@ -3173,7 +3202,7 @@ texts! {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Wait {
-    /// The process that is to reply, if it is known.
+    /// The actor whose reply is awaited, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub callee: Option<String>,
     /// The functions of the program, from the waiting function up to the handler; then the
@@ -3183,7 +3212,7 @@ pub struct Wait {
     pub handler: String,
     /// The kind of thing that the handler waits for.
     pub kind: WaitKind,
-    /// The process; absent for an operation.
+    /// The id of the actor; absent for an operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
 }
@@ -3222,8 +3251,8 @@ texts! {
     Computing = "computing", Unknown = "unknown", }
 }
 
-/// The place at which a handler or an operation waits, through all actors whose replies it
-/// waits for.
+/// The place at which a handler or an operation waits, followed through all actors whose
+/// replies it waits for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct WaitStack {
@@ -3233,7 +3262,7 @@ pub struct WaitStack {
     /// The waits in one sentence, without its subject; empty if none is known.
     pub summary: String,
     /// The waits of the handler, then those of the actor whose reply it waits for, and so on. A
-    /// handler has several in a `select!` or under a time limit.
+    /// handler has several waits in a `select!` or under a time limit.
     pub waits: Vec<Wait>,
 }
 

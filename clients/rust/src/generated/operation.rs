@@ -5,9 +5,9 @@ use super::*;
 impl Client {
     /// Cancels a long operation, and waits until it has stopped.
     ///
-    /// An operator also needs the role of that operation; a user of the program cancels only their
-    /// own runs. What the function has done by then stays done. If the run ends by itself first,
-    /// the answer is a conflict.
+    /// Work that the operation has already done is not undone. If the run finishes first, the
+    /// request fails with `conflict`. An operator also needs the role that the cancelled operation
+    /// needs. Users of the program can cancel only their own runs.
     ///
     /// `POST /api/v1/operations/runs/{id}/cancel`
     #[inline]
@@ -19,7 +19,7 @@ impl Client {
         )
     }
 
-    /// Shows an operation with the schemas of its parameters and its response.
+    /// Shows an operation with its parameters and its response.
     ///
     /// `GET /api/v1/operations/{name}`
     #[inline]
@@ -27,11 +27,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/operations/{name}").path("name", name))
     }
 
-    /// Shows the progress of a long operation, and its result once it has one.
+    /// Shows the progress of a long operation, and finally its result.
     ///
-    /// An operator needs the role of that operation; a user of the program sees only their own
-    /// runs. To follow a run, repeat the request with `wait_ms` until its state is neither
-    /// `running` nor `cancelling`.
+    /// To follow a run, repeat the request with `wait_ms` until the state is neither `running` nor
+    /// `cancelling`. An operator needs the role that the long operation needs. Users of the program
+    /// see only their own runs.
     ///
     /// `GET /api/v1/operations/runs/{id}`
     #[inline]
@@ -46,7 +46,7 @@ impl Client {
         )
     }
 
-    /// Lists the operations of this node, and those that only other nodes have.
+    /// Lists the operations of this node and of the other nodes.
     ///
     /// Rows are sorted by name. With `search`, the best match comes first; a match in the name of
     /// an operation counts more than a match in its description.
@@ -60,7 +60,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/operations").query_of(query))
     }
 
-    /// Lists the long operations that run, and those that have ended in the last hour.
+    /// Lists current long operations, and those of the last hour.
     ///
     /// The list has only the runs of operations that the caller may start. A user of the program
     /// sees only their own runs.
@@ -78,7 +78,7 @@ impl Client {
 /// The query of [`Client::operation_inspect_run`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct OperationInspectRunQuery {
-    /// The longest time to wait for the end of the run.
+    /// Maximum time to wait for the end of the run, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait_ms: Option<u64>,
 }
@@ -180,9 +180,9 @@ pub struct OperationInfo {
     pub summary: String,
     /// The group of the operation in lists.
     pub tag: String,
-    /// The place of execution: `here`, `all_nodes`, `node`, `owner` or `any`.
+    /// The nodes on which the operation runs: `here`, `all_nodes`, `node`, `owner` or `any`.
     pub target: String,
-    /// The timeout in ms.
+    /// The timeout, in ms.
     pub timeout_ms: u64,
     /// The first API version without this operation; absent if its removal is not planned.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -202,19 +202,20 @@ pub struct OperationLimits {
     pub rate: Option<OperationRate>,
 }
 
-/// A rate limit: a number of calls per time.
+/// A rate limit: a number of calls per period.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct OperationRate {
     /// Number of calls.
     pub count: u32,
-    /// The time in ms.
+    /// The length of the period, in ms.
     pub per_ms: u64,
 }
 
 /// One run of a long operation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct OperationRun {
-    /// The time from the start until now, or until the end; absent if the run is lost.
+    /// The time from the start until now, or until the end of the run, in ms; absent if the run is
+    /// lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elapsed_ms: Option<u64>,
     /// The reason why the run has failed or is lost.
@@ -222,15 +223,15 @@ pub struct OperationRun {
     pub error: Option<crate::Problem>,
     /// The id, for `operation.inspect_run` and `operation.cancel_run`.
     pub id: String,
-    /// The operation; absent if the run is lost.
+    /// The name of the operation; absent if the run is lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// The last report of the function.
+    /// The last progress that the operation reported.
     pub progress: OperationRunProgress,
-    /// Says whether the function ran; absent until the run has ended.
+    /// Says whether the operation ran; absent until the run has ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ran: Option<Ran>,
-    /// The answer of the function, once it has returned one. A cancelled run may have one, too.
+    /// The answer of the operation, once it has returned one. A cancelled run may have one, too.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub result: Option<Value>,
     /// The time of the start (RFC 3339); absent if the run is lost.
@@ -239,7 +240,7 @@ pub struct OperationRun {
     /// The caller that started the run; absent if the run is lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub started_by: Option<String>,
-    /// The state.
+    /// The state of the run.
     pub state: OperationRunState,
 }
 
@@ -250,7 +251,7 @@ pub struct OperationRuns {
     pub items: Vec<OperationRun>,
     /// Number of all runs that match.
     pub total: u64,
-    /// The servers that did not answer, so that their runs are missing.
+    /// The servers that did not answer. Their runs are missing from the list.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unanswered: Vec<String>,
 }

@@ -3,12 +3,12 @@
 use super::*;
 
 impl Client {
-    /// Lists all recent process failures, newest first.
+    /// Lists the recent failures of actors, newest first.
     ///
     /// Each row has the error message, and the source location of a panic. A node keeps the last
-    /// 1,000 failures of instrumented processes since its start. A process that is restarted
-    /// repeatedly appears once per failure; `/api/v1/cluster/processes?sort=restarts` lists the
-    /// running processes with the most restarts.
+    /// 1,000 failures of instrumented actors since its start. An actor that is restarted repeatedly
+    /// appears once per failure. To find the running actors with the most restarts, sort
+    /// `process.list` by `restarts`.
     ///
     /// [`Call::query`] sets `grouped`.
     ///
@@ -21,12 +21,12 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/failures").query_of(query))
     }
 
-    /// Finds all processes with a given name.
+    /// Finds all actors with a given name.
     ///
-    /// Searches the names that Arsenal gave and the names in ractor. A name is unique on its node,
-    /// so the result has several processes only if several nodes use the name. Operations that take
-    /// the id of a process use this search to resolve a name. The timeout is short, so that one
-    /// unresponsive node does not delay them.
+    /// Searches both the names in Arsenal and the names in ractor. A name is unique on its node, so
+    /// the result has several actors only if several nodes use the name. Operations that take an
+    /// actor id use this search to resolve a name. The timeout is short, so that one unresponsive
+    /// node does not delay them.
     ///
     /// `GET /api/v1/cluster/processes/named/{name}`
     #[inline]
@@ -37,10 +37,9 @@ impl Client {
         )
     }
 
-    /// Shows all known details of a process.
+    /// Shows all known details of an actor.
     ///
-    /// For a process that is not instrumented, only ractor's data is known; other fields are
-    /// absent.
+    /// For an actor that is not instrumented, only ractor's data is known; other fields are absent.
     ///
     /// `GET /api/v1/processes/{pid}`
     #[inline]
@@ -48,25 +47,25 @@ impl Client {
         Call::json(self, Request::get("/api/v1/processes/{pid}").path("pid", pid))
     }
 
-    /// Lists processes, optionally sorted by a metric.
+    /// Lists actors, optionally sorted by a metric.
     ///
-    /// Without `sort`, rows are in the order of nodes and starts. With `sort`, each node selects
-    /// its first rows, and the response has the first rows of all nodes. Processes without a known
-    /// value are omitted unless `include_unranked` is set: of processes that are not instrumented,
-    /// only the number of children is known. In each row, `rank` has the value and unit of the
-    /// metric, and `health.reasons` has the problems. `window_ms` sorts by the change of the
-    /// metric: `sort=handled&window_ms=1000` lists the busiest processes of one second. Entities
-    /// come last, unless their metric is above zero.
+    /// Without `sort`, rows are sorted by node and start time. With `sort`, each node selects its
+    /// first rows, and the response has the first rows of all nodes. Actors without a known value
+    /// are omitted unless `include_unranked` is set: for an actor that is not instrumented, only
+    /// the number of children is known. In each row, `rank` has the value and unit of the metric,
+    /// and `health.reasons` has the problems. `window_ms` sorts by the change of the metric:
+    /// `sort=handled&window_ms=1000` lists the busiest actors of one second. Entities come last,
+    /// unless their metric is above zero.
     ///
-    /// The cursor is the position of the last row, so processes that start or end do not shift
-    /// other rows. If processes end between two requests, a page may have fewer rows than `limit`,
-    /// or none. Only the last page has no `next_cursor`. A process whose metric changes between two
-    /// pages may appear twice or not at all. This does not apply to ages, because they are sorted
-    /// by the time at which they began.
+    /// The cursor is the position of the last row, so actors that start or end do not shift other
+    /// rows. If actors end between two requests, a page may have fewer rows than `limit`, or none.
+    /// Only the last page has no `next_cursor`. An actor whose metric changes between two pages may
+    /// appear twice or not at all. This does not apply to ages, because they are sorted by the time
+    /// at which they began.
     ///
-    /// `total` and `totals_by_health` count all processes that match the filters, on every page and
-    /// in every order. On a node with more than 2,000 processes, the count of processes that are
-    /// not instrumented may be some seconds old.
+    /// `total` and `totals_by_health` count all actors that match the filters, on every page and in
+    /// every order. On a node with more than 2,000 actors, the count of actors that are not
+    /// instrumented may be some seconds old.
     ///
     /// [`Call::query`] sets `include_unranked`.
     ///
@@ -76,7 +75,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/processes").query_of(query))
     }
 
-    /// Measures all messages of a process, or only samples.
+    /// Sets whether all messages of an actor are measured, or samples.
     ///
     /// A sample is one of 64 messages, and the first message in each tenth of a second. Samples are
     /// enough for busy time and quantiles. Measuring all messages costs up to a quarter more time
@@ -97,9 +96,9 @@ impl Client {
         )
     }
 
-    /// Sends a message to a process, and returns its reply if there is one.
+    /// Sends a message to an actor, and returns the reply if there is one.
     ///
-    /// `process.inspect` lists the messages that a process accepts, with their schema, for example
+    /// `process.inspect` lists the messages that an actor accepts, with their schema, for example
     /// `"get"` or `{"add": 5}`. The message type must derive `ArsenalMessage` with
     /// `#[message(json)]`. The actor need not be instrumented.
     ///
@@ -118,13 +117,13 @@ impl Client {
         )
     }
 
-    /// Pauses the message handling of a process for a limited time.
+    /// Pauses the message handling of an actor for a limited time.
     ///
     /// A running handler is not interrupted. Messages queue up during the pause. The state of the
-    /// process can be read, and `process.stop` ends it in each mode. But once a message is waiting,
-    /// the process does not handle the failures of its children, and a stop by its supervisor or
+    /// actor can be read, and `process.stop` stops it in every mode. But once a message is waiting,
+    /// the actor does not handle the failures of its children, and a stop by its supervisor or
     /// program takes effect only after the pause. The pause ends by itself. Only instrumented
-    /// processes can be paused.
+    /// actors can be paused.
     ///
     /// `POST /api/v1/processes/{pid}/pause`
     #[inline]
@@ -141,11 +140,11 @@ impl Client {
         )
     }
 
-    /// Stops a process and starts a replacement.
+    /// Restarts an actor, which loses its state.
     ///
-    /// The new process has the same blueprint, arguments, name and supervisor, but a new id and a
-    /// new state. The old process is stopped, or killed if it does not stop in time. A restart that
-    /// has begun completes even if the client disconnects. A process that was not started from a
+    /// The new actor has the same blueprint, arguments, name and supervisor, but a new id and a new
+    /// state. The old actor is stopped, or killed if it does not stop in time. A restart that has
+    /// begun completes even if the client disconnects. An actor that was not started from a
     /// blueprint is refused with `conflict`, because only its own supervisor can start it.
     ///
     /// `POST /api/v1/processes/{pid}/restart`
@@ -163,9 +162,9 @@ impl Client {
         )
     }
 
-    /// Resumes a paused process.
+    /// Resumes a paused actor.
     ///
-    /// If the process was not paused, nothing changes and `was_paused` is false.
+    /// If the actor was not paused, nothing changes and `was_paused` is false.
     ///
     /// `POST /api/v1/processes/{pid}/resume`
     #[inline]
@@ -176,15 +175,15 @@ impl Client {
         )
     }
 
-    /// Starts a process from a blueprint.
+    /// Starts an actor from a blueprint.
     ///
-    /// The process runs on `node`. If that is absent, it runs on the node of its supervisor, or
-    /// else on the node that receives the request. If `supervisor` is absent, the root supervisor
-    /// of the node supervises it. `blueprint.list` lists the available blueprints. A process that
-    /// is to outlive its node is a child of the cluster: `supervisor.start_child`.
+    /// The actor runs on `node`. If that is absent, it runs on the node of its supervisor, or else
+    /// on the node that receives the request. If `supervisor` is absent, the root supervisor of the
+    /// node supervises it. `blueprint.list` lists the available blueprints. For an actor that must
+    /// survive the loss of its node, use `supervisor.start_child`.
     ///
-    /// A dry run returns the node. It is refused if the start would be refused, as far as that is
-    /// known before the actor's own start.
+    /// A dry run returns the node. The dry run fails if the start would be refused, but it cannot
+    /// foresee an error in the actor's own startup code.
     ///
     /// `POST /api/v1/processes`
     #[inline]
@@ -192,10 +191,10 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/processes").json_of(body))
     }
 
-    /// Shows the state of a process, as it is between two messages.
+    /// Shows the state of an actor, as it is between two messages.
     ///
     /// The actor must be instrumented, and the type of its state must derive `ArsenalState`. A
-    /// paused process responds. If a handler is running, the process responds when the handler has
+    /// paused actor responds. If a handler is running, the actor responds when the handler has
     /// finished.
     ///
     /// `GET /api/v1/processes/{pid}/state`
@@ -213,13 +212,14 @@ impl Client {
         )
     }
 
-    /// Stops a process.
+    /// Stops an actor.
     ///
-    /// `stop` lets the running handler finish and discards waiting messages. `drain` handles the
-    /// waiting messages first. `kill` cancels the handler at its next await point; a handler that
-    /// never awaits cannot be cancelled. The supervisor of the process may start it again; that of
-    /// the cluster does, until `supervisor.terminate_child` removes the child. If the response has
-    /// `ended: false`, it says why the process has not ended yet; the process will still end.
+    /// The mode `stop` lets the running handler finish and discards waiting messages. With `drain`,
+    /// the actor stops after its waiting messages. `kill` cancels the handler at its next await
+    /// point; a handler that never awaits cannot be cancelled. The supervisor of the actor may
+    /// start it again. A child of the cluster is always started again, until
+    /// `supervisor.terminate_child` removes the child. If the response has `ended: false`, it says
+    /// why the actor has not ended yet; the actor will still end.
     ///
     /// `DELETE /api/v1/processes/{pid}`
     #[inline]
@@ -236,22 +236,22 @@ impl Client {
         )
     }
 
-    /// Traces the messages of a process.
+    /// Traces the messages of an actor.
     ///
-    /// Records each message that the process receives, its waiting time, the result of its handler,
+    /// Records each message that the actor receives, its waiting time, the result of its handler,
     /// and the messages that the handler sends. With `follow`, each received message begins a
     /// request (or continues the request of its `traceparent`), and all messages that result from
     /// it are traced on all nodes. The session then runs on all nodes, otherwise only on the node
-    /// of the process. The session ends on each node when its time is over, when it has its maximum
+    /// of the actor. The session ends on each node when its time is over, when it has its maximum
     /// number of events, or on `trace.delete`. Follow it with `trace.events`, and read it with
-    /// `trace.inspect`. Without `follow`, the session also ends with its process: a restarted
-    /// process is a new process.
+    /// `trace.inspect`. Without `follow`, the session also ends with its actor: a restarted actor
+    /// is a new actor.
     ///
     /// Up to 8 sessions can follow the same request. If a session is full on one node, that node
     /// records no further events for it, but the nodes that the request reaches later do.
     ///
-    /// A process that is not instrumented is refused (409), and so are Arsenal's internal processes
-    /// (403). Protected processes can be traced, because tracing changes nothing.
+    /// An actor that is not instrumented is refused (409), and so are Arsenal's internal actors
+    /// (403). Protected actors can be traced, because tracing changes nothing.
     ///
     /// `POST /api/v1/processes/{pid}/trace`
     #[inline]
@@ -275,7 +275,7 @@ pub struct ProcessFailuresQuery {
     /// Only failures on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Only processes with a matching name in Arsenal: a substring, or the whole name with `*` as
+    /// Only actors with a matching name in Arsenal: a substring, or the whole name with `*` as
     /// wildcard.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -294,17 +294,16 @@ pub struct ProcessFailuresQuery {
 /// The query of [`Client::process_list`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProcessListQuery {
-    /// Only processes of this node.
+    /// Only actors of this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Only processes of this kind. `internal` selects the processes of Arsenal and of
-    /// ractor_cluster.
+    /// Only actors of this kind. `internal` selects the actors of Arsenal and of ractor_cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<ProcessKind>,
-    /// Includes the internal processes of Arsenal and of ractor_cluster.
+    /// Includes the internal actors of Arsenal and of ractor_cluster.
     #[serde(default, skip_serializing_if = "is_default")]
     pub include_internal: bool,
-    /// Only processes with a matching name in Arsenal or in ractor: a substring, or the whole name
+    /// Only actors with a matching name in Arsenal or in ractor: a substring, or the whole name
     /// with `*` as wildcard.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -313,17 +312,17 @@ pub struct ProcessListQuery {
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
-    /// Only processes with this lifecycle status.
+    /// Only actors with this lifecycle status.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<ProcessStatus>,
-    /// Only children of this process, given by id, name or `name@node`.
+    /// Only children of this actor, given by id, name or `name@node`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<String>,
-    /// Only instrumented processes (`true`), or only others (`false`).
+    /// Only instrumented actors (`true`), or only others (`false`).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub instrumented: Option<bool>,
-    /// Only processes with this health; `health.reasons` explains it. Known for instrumented
-    /// processes only.
+    /// Only actors with this health; `health.reasons` explains it. Known for instrumented actors
+    /// only.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub health: Option<HealthStatus>,
     /// The metric to sort by.
@@ -332,8 +331,8 @@ pub struct ProcessListQuery {
     /// The sort order.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub order: Option<Order>,
-    /// Sorts by the change of the metric during this time, in ms. The request takes as long. Rates
-    /// are measured over the same time.
+    /// Sorts by the change of the metric during a window of this length (the request takes as long,
+    /// and rates are measured over the same window), in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window_ms: Option<u32>,
     /// Maximum number of rows over all nodes.
@@ -347,16 +346,17 @@ pub struct ProcessListQuery {
 /// The body of [`Client::process_measure`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct ProcessMeasureBody {
-    /// The selection of messages to measure.
+    /// Measures all messages, or only samples.
     pub mode: MeasureMode,
 }
 
 /// The body of [`Client::process_message`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProcessMessageBody {
-    /// The message.
+    /// The message, as JSON.
     pub message: Value,
-    /// Sends only, or waits for the reply. By default, waits if the message has a reply.
+    /// Only sends the message, or also waits for the reply. By default, waits if the message has a
+    /// reply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mode: Option<MessageMode>,
     /// Time to wait for the reply, in ms.
@@ -367,7 +367,7 @@ pub struct ProcessMessageBody {
 /// The body of [`Client::process_pause`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProcessPauseBody {
-    /// Duration in ms. If the process is already paused, the time starts again.
+    /// Time until the actor resumes (counted from now, even if it is already paused), in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u32>,
 }
@@ -378,7 +378,7 @@ pub struct ProcessRestartBody {
     /// The reason for the restart, which is sent to the supervisor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Time in ms for the process to stop before it is killed.
+    /// Time that the actor gets to stop before it is killed, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub timeout_ms: Option<u32>,
 }
@@ -391,14 +391,14 @@ pub struct ProcessStartBody {
     pub arguments: BTreeMap<String, Value>,
     /// The name of the blueprint.
     pub blueprint: String,
-    /// The name of the process on its node. If a name itself ends in `@` and the name of a node, it
-    /// is always written with its node: `x@b` on node c is `x@b@c`.
+    /// The name of the actor on its node. If the name itself ends in `@` and the name of a node,
+    /// its address always includes its own node: `x@b` on node c is `x@b@c`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The node that runs the process.
+    /// The node that runs the actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// The supervisor of the process, given by id, name or `name@node`.
+    /// The supervisor of the actor, given by id, name or `name@node`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<String>,
 }
@@ -414,13 +414,13 @@ pub struct ProcessStateQuery {
 /// The query of [`Client::process_stop`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProcessStopQuery {
-    /// The way to end the process; `stop` by default.
+    /// The way to stop the actor; `stop` by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mode: Option<EndMode>,
-    /// The reason, which is sent to the supervisor with `mode=stop`.
+    /// The reason for stopping. With the mode `stop`, it is sent to the supervisor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Time to wait for the end of the process, in ms.
+    /// Time to wait for the actor to stop, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub timeout_ms: Option<u32>,
 }
@@ -428,13 +428,13 @@ pub struct ProcessStopQuery {
 /// The body of [`Client::process_trace`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProcessTraceBody {
-    /// Time in ms after which the session ends on each node; at most 10 minutes.
+    /// Time until the session stops on each node (at most 10 minutes), in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u32>,
     /// Also traces the messages that result from the received ones, on all nodes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub follow: bool,
-    /// Number of events after which the session ends on a node.
+    /// Number of events after which the session stops on a node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_events: Option<u32>,
     /// Only messages with these names, as in JSON; all messages if absent. With `follow`, only the
@@ -444,37 +444,37 @@ pub struct ProcessTraceBody {
     /// Records up to 256 characters of the content of messages whose type has `#[message(show)]`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub payloads: bool,
-    /// The fraction of messages to trace: 1 for all, 0.01 for one of 100; at least one of a
+    /// The fraction of messages to trace: 1 for all, 0.01 for one in 100, and at least one in a
     /// million. All messages of a request are traced, or none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sampling: Option<f64>,
 }
 
-/// A supervisor above a process.
+/// A supervisor above an actor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ancestor {
-    /// The name of the process, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The id of the process.
+    /// The id of the actor.
     pub pid: String,
-    /// The Rust type of the actor; known if the process is instrumented.
+    /// The Rust type of the actor; known if the actor is instrumented.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
 }
 
-/// The ways to end a process, together with all that it supervises.
+/// The ways to stop an actor, together with all actors that it supervises.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EndMode {
-    /// Ends the process as soon as its handler waits for anything; its cleanup (`post_stop`) does
+    /// Kills the actor as soon as its handler waits for anything; its cleanup (`post_stop`) does
     /// not run.
     Kill,
-    /// Ends the process after its current handler and after the processes below it; waiting
-    /// messages are lost.
+    /// Stops the actor after its current handler and after the actors below it; waiting messages
+    /// are lost.
     Stop,
-    /// Ends the process after it has handled all waiting messages, and then the processes below it;
-    /// new messages are refused.
+    /// Stops the actor after its waiting messages, and then the actors below it; new messages are
+    /// refused.
     Drain,
     /// A value that this version of the client does not know.
     Other(String),
@@ -518,10 +518,10 @@ pub struct GroupName {
     pub scope: String,
 }
 
-/// The selection of handlers that are measured.
+/// The choice of which handlers are timed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MeasureMode {
-    /// One of 64 handlers, and the first in each tenth of a second.
+    /// One handler in 64, and the first handler in each tenth of a second.
     Sampled,
     /// Every handler.
     Full,
@@ -533,7 +533,7 @@ texts! {
     MeasureMode { Sampled = "sampled", Full = "full", }
 }
 
-/// A message that a process accepts.
+/// A message that an actor accepts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct MessageInfo {
     /// The purpose of the message.
@@ -549,7 +549,7 @@ pub struct MessageInfo {
 /// The ways to send a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MessageMode {
-    /// Puts the message into the mailbox; a reply, if there is one, is dropped.
+    /// Puts the message into the mailbox without waiting for a reply. A reply is dropped.
     Send,
     /// Waits for the reply.
     Call,
@@ -564,46 +564,46 @@ texts! {
 /// The result of sending a message.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct MessageOutcome {
-    /// Number of waiting messages after this one was sent; known if the process is instrumented.
+    /// Number of waiting messages after this one was sent; known if the actor is instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailbox_depth: Option<u64>,
     /// The way in which the message was sent.
     pub mode: MessageMode,
-    /// The process that received the message.
+    /// The actor that received the message.
     pub pid: String,
     /// The reply; absent if the message was not a call.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reply: Option<Value>,
 }
 
-/// The id, names and type of a process.
+/// The id, names and type of an actor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NamedProcess {
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The node that the process runs on.
+    /// The node that the actor runs on.
     pub node: String,
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: String,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
 }
 
-/// A process with all its data.
+/// An actor with all its details.
 #[expect(clippy::struct_excessive_bools, reason = "as the server answers")]
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProcessDetail {
-    /// The supervisor of the process, the supervisor of that supervisor, and so on.
+    /// The supervisor of the actor, the supervisor of that supervisor, and so on.
     pub ancestors: Vec<Ancestor>,
-    /// The children of the process, in the order in which they started; at most 100.
+    /// The children of the actor, in the order in which they started; at most 100.
     pub child_pids: Vec<String>,
-    /// Number of processes that it supervises.
+    /// Number of actors that it supervises.
     pub children: u64,
     /// Number of its children that have failed; only instrumented children are counted.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -611,60 +611,60 @@ pub struct ProcessDetail {
     /// Number of children that are not listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub children_omitted: Option<u64>,
-    /// The counters of the process; absent if it is not instrumented.
+    /// The counters of the actor; absent if it is not instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub counts: Option<ProcessCounters>,
     /// The job counters of a factory; known if the factory has a name in ractor, and
     /// `factory_stats!()` or `CountedFactory` as its `stats`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub factory: Option<FactoryCounters>,
-    /// The ractor process groups that the process is a member of.
+    /// The ractor process groups that the actor is a member of.
     pub groups: Vec<GroupName>,
-    /// The health of the process, with reasons; absent if it is not instrumented.
+    /// The health of the actor, with reasons; absent if it is not instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
-    /// True if the messages and handlers of the process are counted. If not, only the data of
-    /// ractor is known.
+    /// True if the messages and handlers of the actor are counted. If false, only the data that
+    /// ractor provides is known.
     pub instrumented: bool,
-    /// The kind of the process.
+    /// The kind of the actor.
     pub kind: ProcessKind,
     /// True if every handler is measured, not only samples.
     pub measured_fully: bool,
     /// JSON Schema of a message for `process.message`; absent if no message can be given as JSON.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_schema: Option<BTreeMap<String, Value>>,
-    /// The Rust type of its messages; known if the process is instrumented or the type derives
+    /// The Rust type of its messages; known if the actor is instrumented or the type derives
     /// `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_type: Option<String>,
-    /// The messages that the process accepts; known if their type derives `ArsenalMessage`.
+    /// The messages that the actor accepts; known if their type derives `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub messages: Option<Vec<MessageInfo>>,
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The node that the process runs on.
+    /// The node that the actor runs on.
     pub node: String,
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: String,
-    /// True if operations that would change the process are refused.
+    /// True if operations that would change the actor are refused.
     pub protected: bool,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// The number that the list is sorted by, with its value for this process; absent if the list
-    /// is not sorted by a number.
+    /// The metric by which the list is sorted, with its value for this actor; absent if the list is
+    /// not sorted by a metric.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rank: Option<Rank>,
-    /// True if the process has a name in Arsenal's registry.
+    /// True if the actor has a name in Arsenal's registry.
     pub registered: bool,
-    /// The sandbox that the process belongs to; absent if it belongs to none.
+    /// The sandbox that the actor belongs to; absent if it belongs to none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<ProcessSandbox>,
-    /// The line at which its handler waits, if that has run for a second.
+    /// The source line at which the handler waits, if the handler has run for at least a second.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stack: Option<WaitStack>,
-    /// The blueprint and arguments that the process was started from; absent if it was not started
+    /// The blueprint and arguments that the actor was started from; absent if it was not started
     /// from a blueprint.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub started_from: Option<StartedFrom>,
@@ -673,65 +673,65 @@ pub struct ProcessDetail {
     /// JSON Schema of its state; absent if `process.state` cannot show the state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state_schema: Option<BTreeMap<String, Value>>,
-    /// The Rust type of its state; known if the process is instrumented.
+    /// The Rust type of its state; known if the actor is instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state_type: Option<String>,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<String>,
-    /// True if other nodes can send messages to the process.
+    /// True if other nodes can send messages to the actor.
     pub supports_remoting: bool,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
 }
 
-/// The result of a request to end a process.
+/// The result of a request to stop an actor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProcessEnd {
-    /// The reason for which the process has not ended yet; absent if it has.
+    /// The reason why the actor has not ended yet; absent if it has ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
-    /// True if the process has ended. If not, it still will: `detail` says what it is waiting for.
+    /// True if the actor has ended. If false, the actor will end later, and `detail` says what it
+    /// is waiting for.
     pub ended: bool,
-    /// The requested way to end the process.
+    /// The requested way to stop the actor.
     pub mode: EndMode,
-    /// The process.
+    /// The id of the actor.
     pub pid: String,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
     /// Time spent waiting for the end, in ms.
     pub waited_ms: u64,
 }
 
-/// A process that failed.
+/// An actor that failed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessFailure {
     /// Time of the failure (RFC 3339).
     pub at: String,
     /// The error message.
     pub error: String,
-    /// Number of messages that the process had handled.
+    /// Number of messages that the actor had handled.
     pub handled: u64,
-    /// The place in the source of the panic; absent if the process failed with an error.
+    /// The source location of the panic; absent if the actor failed with an error.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub location: Option<String>,
-    /// The name of the process in Arsenal or ractor.
+    /// The name of the actor in Arsenal or ractor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The node that the process ran on.
+    /// The node that the actor ran on.
     pub node: String,
-    /// The id of the process, which is never reused.
+    /// The id of the actor, which is never reused.
     pub pid: String,
-    /// For how long the process had run, in ms.
+    /// Time for which the actor had run, in ms.
     pub ran_ms: u64,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor.
     pub restarts: u32,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<String>,
     /// The Rust type of the actor, without its modules.
@@ -739,16 +739,16 @@ pub struct ProcessFailure {
     pub type_: String,
 }
 
-/// The selection of handlers that are measured of a process.
+/// The choice of which handlers of an actor are timed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProcessMeasure {
-    /// The selection of handlers.
+    /// The handlers that are timed.
     pub mode: MeasureMode,
-    /// The process.
+    /// The id of the actor.
     pub pid: String,
 }
 
-/// The pause of a process.
+/// The pause of an actor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessPause {
     /// Running time of the current handler, which a pause does not interrupt, in ms; absent if no
@@ -758,58 +758,58 @@ pub struct ProcessPause {
     /// Number of waiting messages; known if their type derives `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailbox_depth: Option<u64>,
-    /// True if the process is paused: it handles no further messages.
+    /// True if the actor is paused: it handles no further messages.
     pub paused: bool,
-    /// The process.
+    /// The id of the actor.
     pub pid: String,
-    /// The time at which the pause ends by itself (RFC 3339); absent if the process is not paused.
+    /// The time at which the pause ends by itself (RFC 3339); absent if the actor is not paused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
-    /// True if the process was already paused before.
+    /// True if the actor was already paused before this request.
     pub was_paused: bool,
 }
 
-/// A process that replaced another one.
+/// An actor that replaced another one.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessRestart {
-    /// The blueprint that both processes were started from.
+    /// The blueprint that both actors were started from.
     pub blueprint: String,
-    /// The name of both processes, if they have one.
+    /// The name of both actors, if they have one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The new process.
+    /// The new actor.
     pub pid: String,
-    /// The process that was replaced; it has ended.
+    /// The actor that was replaced; it has ended.
     pub previous: String,
 }
 
-/// A process that was started.
+/// An actor that was started.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessStart {
-    /// The blueprint that the process was started from.
+    /// The blueprint that the actor was started from.
     pub blueprint: String,
-    /// The name of the process, if it has one.
+    /// The name of the actor, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The id of the process.
+    /// The id of the actor.
     pub pid: String,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     pub supervisor: String,
 }
 
-/// The state of a process between two messages.
+/// The state of an actor between two messages.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessState {
-    /// The process.
+    /// The actor.
     pub pid: String,
-    /// The state.
+    /// The state as JSON.
     pub state: Value,
-    /// The Rust type of its state.
+    /// The Rust type of the actor's state.
     #[serde(rename = "type")]
     pub type_: String,
 }
 
-/// The blueprint and arguments that a process was started from.
+/// The blueprint and arguments that an actor was started from.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct StartedFrom {
     /// The arguments of the blueprint.

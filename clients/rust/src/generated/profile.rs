@@ -3,7 +3,7 @@
 use super::*;
 
 impl Client {
-    /// Compares a profile with another profile, or one of its nodes with another node.
+    /// Compares two profiles, or two nodes within one profile.
     ///
     /// The shares of actors and functions are compared, so duration and load may differ.
     ///
@@ -22,11 +22,11 @@ impl Client {
         )
     }
 
-    /// Records where the CPU time, the waits or the allocations go, and returns the top functions.
+    /// Records a profile of CPU time, waits or allocations.
     ///
-    /// Each stack begins with its node, the type of its actor and the message. A node that cannot
-    /// take the profile, or ends meanwhile, is listed under `failures`. The node that receives the
-    /// request keeps its last 16 profiles in memory.
+    /// The response lists the top functions. Each stack begins with its node, the type of its actor
+    /// and the message. A node that cannot take the profile, or that stops meanwhile, is listed
+    /// under `failures`. The node that receives the request keeps its last 16 profiles in memory.
     ///
     /// `POST /api/v1/cluster/profiles`
     #[inline]
@@ -57,10 +57,11 @@ impl Client {
         )
     }
 
-    /// Imports a profile from the JSON that `profile.stacks` returns, and gives it a new id.
+    /// Imports a profile from the JSON that `profile.stacks` returns.
     ///
-    /// A profile from before a restart, or from another cluster, can then be the baseline of a
-    /// comparison. The files of `profile.export` (SVG, folded stacks and pprof) cannot be imported.
+    /// The profile gets a new id. A profile from before a restart, or from another cluster, can
+    /// then be the baseline of a comparison. The files of `profile.export` (SVG, folded stacks and
+    /// pprof) cannot be imported.
     ///
     /// `POST /api/v1/cluster/profile-imports`
     #[inline]
@@ -71,7 +72,7 @@ impl Client {
         )
     }
 
-    /// Shows the actors and the functions with the largest shares in a profile.
+    /// Shows the top actors and functions of a profile.
     ///
     /// `GET /api/v1/cluster/profiles/{id}`
     #[inline]
@@ -86,7 +87,7 @@ impl Client {
         )
     }
 
-    /// Lists the profiles that are kept, the newest first.
+    /// Lists the stored profiles, the newest first.
     ///
     /// `GET /api/v1/cluster/profiles`
     #[inline]
@@ -94,9 +95,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/profiles"))
     }
 
-    /// Returns a whole profile as JSON, which `profile.import` reads again.
+    /// Returns a whole profile as JSON, for `profile.import`.
     ///
-    /// The answer may have megabytes. `profile.inspect` shows only the top functions.
+    /// The answer may be several megabytes long. `profile.inspect` shows only the top functions.
     ///
     /// `GET /api/v1/cluster/profiles/{id}/stacks`
     #[inline]
@@ -121,8 +122,8 @@ pub struct ProfileCompareQuery {
     /// in the same profile.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub baseline_node: Option<String>,
-    /// Attributes the share of a library to the function of the program that called it. Profiles of
-    /// waits always do so.
+    /// Counts the time or memory of a library function towards the program's function that called
+    /// it. Profiles of the kind `waits` always do so.
     #[serde(default, skip_serializing_if = "is_default")]
     pub own_code: bool,
     /// Maximum number of rows in each table.
@@ -133,11 +134,11 @@ pub struct ProfileCompareQuery {
 /// The body of [`Client::profile_create`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProfileCreateBody {
-    /// For `cpu`: returns the time around this moment (RFC 3339) of the last 15 minutes. That needs
-    /// `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
+    /// For the kind `cpu`: returns the samples from around this time (RFC 3339), which must be
+    /// within the last 15 minutes. Needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
-    /// The time to record, in ms; at most one minute.
+    /// The time for which to record, at most one minute, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u32>,
     /// The quantity to measure.
@@ -149,14 +150,14 @@ pub struct ProfileCreateBody {
     /// Only the operation with this name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// For `cpu`: the samples in each second of a thread's CPU time. The kernel takes at most one
-    /// sample in each of its ticks.
+    /// For the kind `cpu`: the number of samples per second of a thread's CPU time. The kernel
+    /// takes at most one sample per tick.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rate_hz: Option<u32>,
     /// Only the actors of the sandbox with this id or name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<String>,
-    /// A title for lists, such as `before the fix`.
+    /// A title that identifies the profile in lists, such as `before the fix`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub title: Option<String>,
     /// Only actors of this type: a substring, or the whole name with `*` as wildcard.
@@ -200,8 +201,8 @@ pub struct ProfileInspectQuery {
     /// Only the stacks of this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of_node: Option<String>,
-    /// Attributes the share of a library to the function of the program that called it. Profiles of
-    /// waits always do so.
+    /// Counts the time or memory of a library function towards the program's function that called
+    /// it. Profiles of the kind `waits` always do so.
     #[serde(default, skip_serializing_if = "is_default")]
     pub own_code: bool,
     /// Maximum number of rows in each table.
@@ -321,7 +322,8 @@ pub enum ProfileFrameKind {
     Function,
     /// The kind of thing that a function waits for.
     Wait,
-    /// Work of no actor, operation or component: the runtime, other tasks and other threads.
+    /// Work that belongs to no actor, operation or component: the runtime, other tasks and other
+    /// threads.
     Unlabelled,
     /// A value that this version of the client does not know.
     Other(String),
@@ -368,7 +370,7 @@ pub struct ProfileOwner {
 /// A profile as tables of the owners and the functions with the largest shares.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProfileReport {
-    /// The length of the time that the profile covers.
+    /// The length of the time that the profile covers, in ms.
     pub duration_ms: u64,
     /// The nodes whose stacks are missing.
     pub failures: Vec<crate::NodeFailure>,

@@ -3,9 +3,10 @@
 use super::*;
 
 impl Client {
-    /// Lists the registered names of processes on all nodes.
+    /// Lists the registered names of actors on all nodes.
     ///
-    /// `registry.members` shows how far each node knows the names of the others.
+    /// `registry.list_members` shows whether a node is up to date with the names of the other
+    /// nodes.
     ///
     /// `GET /api/v1/horde/registry`
     #[inline]
@@ -16,7 +17,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/horde/registry").query_of(query))
     }
 
-    /// Shows how far this node knows the names of the other nodes.
+    /// Shows whether this node has the latest names of the other nodes.
     ///
     /// Each node writes its own names and sends them to all others. If a node is behind, look-ups
     /// on this node may miss its latest names.
@@ -27,12 +28,12 @@ impl Client {
         Call::json(self, Request::get("/api/v1/registry/members"))
     }
 
-    /// Gives a running process a further name, unique in the cluster.
+    /// Registers an additional, cluster-wide name for a running actor.
     ///
-    /// An `eventual` name works on both sides of a network partition; if both have a process with
-    /// the name, the younger one ends afterwards. A `strict` name has one process at any moment:
-    /// the voters decide on it, and the process ends when its node loses contact with them. The
-    /// name ends with its process.
+    /// An `eventual` name works on both sides of a network partition; if both have an actor with
+    /// the name, the younger actor is stopped when the partition ends. A `strict` name has one
+    /// actor at any moment: the voters assign the name, and the actor is stopped when its node
+    /// loses contact with them. The name is released when its actor ends.
     ///
     /// `POST /api/v1/processes/{pid}/names`
     #[inline]
@@ -49,7 +50,9 @@ impl Client {
         )
     }
 
-    /// Sets the value of a name, which every node can read together with the name.
+    /// Sets the value that is stored with a registered name.
+    ///
+    /// Every node can read the value together with the name.
     ///
     /// `PUT /api/v1/registry/{name}/value`
     #[inline]
@@ -66,11 +69,9 @@ impl Client {
         )
     }
 
-    /// Takes a name from its process.
+    /// Removes a registered name from its actor.
     ///
-    /// The process goes on.
-    ///
-    /// A name that the process got when it was started stays until its end.
+    /// The actor keeps running. A name that the actor got when it was started cannot be removed.
     ///
     /// `DELETE /api/v1/registry/{name}`
     #[inline]
@@ -103,10 +104,11 @@ pub struct RegistryListQuery {
     /// Only names whose value contains this text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub value: Option<String>,
-    /// The set of names. By default, the names that operations take in place of a process id.
+    /// Only names in this scope (namespace). By default, the names that operations accept in place
+    /// of an actor id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scope: Option<String>,
-    /// Only names of processes on this node.
+    /// Only names of actors on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
     /// Maximum number of rows over all nodes.
@@ -120,12 +122,12 @@ pub struct RegistryListQuery {
 /// The body of [`Client::registry_register`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RegistryRegisterBody {
-    /// The rule for the uniqueness of the name.
+    /// The class of the name, which says how its uniqueness is enforced.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub class: Option<NameClass>,
     /// The new name.
     pub name: String,
-    /// The set of names.
+    /// The scope (namespace) of the name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scope: Option<String>,
     /// A value that every node can read together with the name.
@@ -136,7 +138,7 @@ pub struct RegistryRegisterBody {
 /// The body of [`Client::registry_set_value`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RegistrySetValueBody {
-    /// The set of names.
+    /// The scope (namespace) of the name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scope: Option<String>,
     /// The value: any JSON, at most 16 KiB.
@@ -146,7 +148,7 @@ pub struct RegistrySetValueBody {
 /// The query of [`Client::registry_unregister`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RegistryUnregisterQuery {
-    /// The set of names.
+    /// The scope (namespace) of the name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scope: Option<String>,
 }
@@ -154,13 +156,13 @@ pub struct RegistryUnregisterQuery {
 /// The rule for the uniqueness of a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NameClass {
-    /// Unique on its node: other nodes may use the same name for other processes.
+    /// Unique on its node: other nodes may use the same name for other actors.
     Local,
-    /// Unique in the cluster. During a network partition, each side may have a process with the
-    /// name; afterwards the older one keeps it, and the other one ends.
+    /// Unique in the cluster. During a network partition, each side may have an actor with the
+    /// name; afterwards the older actor keeps the name, and the other one ends.
     Eventual,
-    /// Unique in the cluster at any moment. Nothing changes on the side of a partition that has no
-    /// majority of the voters, and a process there stops before the other side has a new one.
+    /// Unique in the cluster at any moment. On the side of a partition without a majority of the
+    /// voters, no name changes, and an actor stops before the other side starts its replacement.
     Strict,
     /// A value that this version of the client does not know.
     Other(String),
@@ -170,19 +172,20 @@ texts! {
     NameClass { Local = "local", Eventual = "eventual", Strict = "strict", }
 }
 
-/// A name and its process.
+/// A name and its actor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RegisteredName {
-    /// The rule for the uniqueness of the name.
+    /// The class of the name, which says how its uniqueness is enforced.
     pub class: NameClass,
-    /// The epoch of a strict name. Whatever its process writes to can refuse smaller ones.
+    /// The epoch of a strict name. A system that the actor writes to can refuse writes with a
+    /// smaller epoch.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u64>,
     /// The name.
     pub name: String,
-    /// The node that runs the process.
+    /// The node that runs the actor.
     pub node: String,
-    /// The process with this name.
+    /// The actor with this name.
     pub pid: String,
     /// The value of the name, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -192,18 +195,18 @@ pub struct RegisteredName {
 /// A node whose names this node knows.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RegistryMember {
-    /// Number of its changes that have not arrived yet, as far as gossip tells; absent if the node
-    /// runs a release without a directory.
+    /// Number of the node's changes that have not arrived yet, according to gossip; absent if the
+    /// node runs a release without a directory.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changes_behind: Option<u64>,
-    /// The reason why its names may not be up to date; absent if they are.
+    /// The reason why the node's names may be out of date; absent if they are current.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
-    /// Number of its names that are known here; absent if they have not all arrived yet.
+    /// Number of the node's names that are known here; absent if they have not all arrived yet.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub names: Option<u64>,
     /// The node.
     pub node: String,
-    /// Its status.
+    /// The status of the node.
     pub status: NodeStatus,
 }

@@ -3,12 +3,12 @@
 use super::*;
 
 impl Client {
-    /// Approves a proposal, and makes the proposed call.
+    /// Approves a remedy's proposal, and runs the proposed operation.
     ///
-    /// The caller needs the right to that call, which may restart a process or make another change.
-    /// The finding is read again first: if the finding is gone, or its process has been replaced,
-    /// the answer is `conflict`. The response is the attempt, with an `error` if the call has
-    /// failed. `remedy.attempt` shows later whether the attempt has helped.
+    /// The caller needs the right to run that operation, which may restart an actor or make another
+    /// change. The finding is read again first: if the finding is gone, or its actor has been
+    /// replaced, the answer is `conflict`. The response is the attempt, with an `error` if the call
+    /// has failed. `remedy.attempt` shows later whether the attempt has helped.
     ///
     /// `POST /api/v1/health/remedy-proposals/{id}/approve`
     #[inline]
@@ -20,7 +20,9 @@ impl Client {
         )
     }
 
-    /// Shows an attempt or a proposal, with the evidence that was saved before the call.
+    /// Shows an attempt or a proposal of a remedy, with its evidence.
+    ///
+    /// The evidence was saved before the remedy called its operation.
     ///
     /// `GET /api/v1/health/remedy-attempts/{id}`
     #[inline]
@@ -31,7 +33,7 @@ impl Client {
         )
     }
 
-    /// Removes a rule, or the changes of a built-in rule.
+    /// Deletes a remedy rule, or resets a built-in rule to its defaults.
     ///
     /// A pending `undo` of the rule still runs.
     ///
@@ -45,7 +47,7 @@ impl Client {
         )
     }
 
-    /// Explains what the rules do about an alert, or why they do nothing.
+    /// Explains what the remedies do about an alert, or why they do not.
     ///
     /// `GET /api/v1/health/alerts/{alert}/remedies`
     #[inline]
@@ -56,7 +58,7 @@ impl Client {
         )
     }
 
-    /// Lists what the rules did, proposed or would have done, the newest first.
+    /// Lists what remedies did, proposed or would have done, newest first.
     ///
     /// `GET /api/v1/health/remedy-attempts`
     #[inline]
@@ -67,7 +69,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/remedy-attempts").query_of(query))
     }
 
-    /// Shows a rule in the form that `remedy.set` and `remedy.replay` take.
+    /// Shows a remedy rule.
+    ///
+    /// The rule has the format that `remedy.set` and `remedy.replay` accept.
     ///
     /// `GET /api/v1/health/remedies/{name}`
     #[inline]
@@ -78,8 +82,9 @@ impl Client {
         )
     }
 
-    /// Lists the rules of self-healing, with what each rule did or would have done in the last
-    /// seven days.
+    /// Lists the remedy rules, with their recent activity.
+    ///
+    /// Each rule shows what it did, or would have done, in the last seven days.
     ///
     /// `GET /api/v1/health/remedies`
     #[inline]
@@ -87,9 +92,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/remedies"))
     }
 
-    /// Stops all remedies until `remedy.resume`.
+    /// Pauses all remedies until `remedy.resume`.
     ///
-    /// A call that has begun runs to its end.
+    /// An operation that a remedy has already started runs to its end.
     ///
     /// `PUT /api/v1/health/remedy-pause`
     #[inline]
@@ -100,7 +105,7 @@ impl Client {
         )
     }
 
-    /// Lists the proposals that wait for an approval.
+    /// Lists the proposals of remedies that wait for approval.
     ///
     /// `GET /api/v1/health/remedy-proposals`
     #[inline]
@@ -108,9 +113,9 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/remedy-proposals"))
     }
 
-    /// Rejects a proposal.
+    /// Rejects a remedy's proposal.
     ///
-    /// The rule makes no other proposal for the same alert and process.
+    /// The rule makes no other proposal for the same alert and actor.
     ///
     /// `POST /api/v1/health/remedy-proposals/{id}/reject`
     #[inline]
@@ -122,9 +127,9 @@ impl Client {
         )
     }
 
-    /// Shows when a rule would have acted on the alerts of the last seven days.
+    /// Shows when a rule would have acted in the last seven days.
     ///
-    /// Nothing is stored or called.
+    /// The rule is tested against the past alerts. It is not saved, and no operation is called.
     ///
     /// `POST /api/v1/health/remedy-replays`
     #[inline]
@@ -135,10 +140,10 @@ impl Client {
         )
     }
 
-    /// Restores the budget of a rule, which ends `remedy_exhausted`.
+    /// Resets the budget of a rule, so that the rule can act again.
     ///
-    /// The response lists the targets that were reset. The hourly budget of all rules stays
-    /// unchanged.
+    /// This ends the finding `remedy_exhausted`. The response lists the targets that were reset.
+    /// The hourly budget of all rules stays unchanged.
     ///
     /// `POST /api/v1/health/remedies/{name}/reset`
     #[inline]
@@ -155,7 +160,7 @@ impl Client {
         )
     }
 
-    /// Ends the pause of all remedies.
+    /// Resumes all remedies after `remedy.pause`.
     ///
     /// `DELETE /api/v1/health/remedy-pause`
     #[inline]
@@ -163,7 +168,7 @@ impl Client {
         Call::json(self, Request::new(Method::DELETE, "/api/v1/health/remedy-pause"))
     }
 
-    /// Creates or replaces a rule that answers alerts with operations.
+    /// Creates or replaces a rule that responds to alerts with operations.
     ///
     /// The rule acts with the rights of the caller. If the caller uses a named token, the rule
     /// stops when that token is revoked or expires. A dry run checks the rule without saving it.
@@ -183,10 +188,11 @@ impl Client {
         )
     }
 
-    /// Changes the mode or the limits of a rule, also of a built-in rule.
+    /// Changes the mode or the limits of a remedy rule.
     ///
-    /// Values that the request does not name stay unchanged, also within `budget`. The caller
-    /// becomes the author of the rule, and the rule acts with the caller's rights.
+    /// Built-in rules can be changed, too. Values that the request omits stay unchanged, including
+    /// those within `budget`. The caller becomes the author of the rule, and the rule acts with the
+    /// caller's rights.
     ///
     /// `PATCH /api/v1/health/remedies/{name}`
     #[inline]
@@ -207,7 +213,8 @@ impl Client {
 /// The query of [`Client::remedy_history`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RemedyHistoryQuery {
-    /// Lists only the entries of this rule. A name that neither a rule nor an entry has is refused.
+    /// Lists only the entries of this rule. The name must belong to an existing rule, or appear in
+    /// the history.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<String>,
     /// Maximum number of entries.
@@ -226,29 +233,32 @@ pub struct RemedyPauseBody {
 /// The body of [`Client::remedy_replay`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RemedyReplayBody {
-    /// The time for which the finding must have lasted, in seconds. The finding must also have
-    /// become an alert.
+    /// The time for which the finding of an alert must have lasted before the rule acts, in
+    /// seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after_s: Option<u32>,
-    /// The limits for each target.
+    /// The limits on the attempts for each target.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<RemedyBudgetInput>,
-    /// The names of the experiments on whose findings the rule acts, in any mode but `off`.
+    /// The names of the experiments whose findings the rule acts on, in any mode except `off`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub experiments: Vec<String>,
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call
+    /// itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mode: Option<RemedyMode>,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in
+    /// seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proof_s: Option<u32>,
     /// The operations, in the order in which the rule tries them. The last step is repeated until
     /// the budget is spent.
     pub steps: Vec<RemedyStepInput>,
-    /// The operation that takes the steps back, once the finding has stayed away.
+    /// The operation that undoes the steps once the finding has stayed away.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undo: Option<RemedyStepInput>,
-    /// The guards that are switched off.
+    /// The guards that are switched off. A guard holds the rule back, for example during an
+    /// upgrade.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unguarded: Vec<RemedyGuard>,
     /// The alerts that the rule answers.
@@ -266,29 +276,32 @@ pub struct RemedyResetBody {
 /// The body of [`Client::remedy_set`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RemedySetBody {
-    /// The time for which the finding must have lasted, in seconds. The finding must also have
-    /// become an alert.
+    /// The time for which the finding of an alert must have lasted before the rule acts, in
+    /// seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after_s: Option<u32>,
-    /// The limits for each target.
+    /// The limits on the attempts for each target.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<RemedyBudgetInput>,
-    /// The names of the experiments on whose findings the rule acts, in any mode but `off`.
+    /// The names of the experiments whose findings the rule acts on, in any mode except `off`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub experiments: Vec<String>,
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call
+    /// itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mode: Option<RemedyMode>,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in
+    /// seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proof_s: Option<u32>,
     /// The operations, in the order in which the rule tries them. The last step is repeated until
     /// the budget is spent.
     pub steps: Vec<RemedyStepInput>,
-    /// The operation that takes the steps back, once the finding has stayed away.
+    /// The operation that undoes the steps once the finding has stayed away.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undo: Option<RemedyStepInput>,
-    /// The guards that are switched off.
+    /// The guards that are switched off. A guard holds the rule back, for example during an
+    /// upgrade.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unguarded: Vec<RemedyGuard>,
     /// The alerts that the rule answers.
@@ -298,22 +311,25 @@ pub struct RemedySetBody {
 /// The body of [`Client::remedy_update`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct RemedyUpdateBody {
-    /// The time for which the finding must have lasted, in seconds.
+    /// The time for which a finding must have lasted before the rule acts, in seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after_s: Option<u32>,
-    /// The limits for each target. A limit that is absent keeps its present value, not the default.
+    /// The limits on the attempts for each target. A limit that is left out keeps its current
+    /// value, and is not reset to its default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<RemedyBudgetInput>,
-    /// The names of the experiments on whose findings the rule acts.
+    /// The names of the experiments whose findings the rule acts on.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub experiments: Option<Vec<String>>,
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call
+    /// itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mode: Option<RemedyMode>,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in
+    /// seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proof_s: Option<u32>,
-    /// The guards that are switched off.
+    /// The guards to switch off. A guard holds the rule back, for example during an upgrade.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unguarded: Option<Vec<RemedyGuard>>,
 }
@@ -340,7 +356,7 @@ pub struct RemedyAttempt {
     /// The error of the call.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
-    /// The reason for which the rule has given up on the target after this attempt.
+    /// The reason why the rule gave up on the target after this attempt.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exhausted: Option<String>,
     /// The finding just before the decision, with the line at which the handler waited.
@@ -352,7 +368,7 @@ pub struct RemedyAttempt {
     pub node: Option<String>,
     /// The current state, or the result.
     pub outcome: RemedyOutcome,
-    /// The affected process, if the finding names a process.
+    /// The affected actor, if the finding names one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub process: Option<String>,
     /// The number of the proposal whose approval has led to this attempt.
@@ -364,9 +380,10 @@ pub struct RemedyAttempt {
     pub round: u32,
     /// The name of the rule.
     pub rule: String,
-    /// The position of the step in the rule, from 1. The `undo` of the rule has 0.
+    /// The position of the step in the rule, from 1; 0 stands for the rule's `undo`.
     pub step: u64,
-    /// The target, by which the budget counts: a child, the actors of a type on a node, or a node.
+    /// The target against which the budget is counted: a child, the actors of a type on a node, or
+    /// a node.
     pub target: String,
 }
 
@@ -377,7 +394,8 @@ pub struct RemedyBudget {
     pub attempts: u32,
     /// The pause after the first attempt, in seconds. The pause doubles with each further attempt.
     pub pause_s: u32,
-    /// The time without the finding after which the count of attempts begins again, in seconds.
+    /// The time without the finding after which the count of attempts starts again from zero, in
+    /// seconds.
     pub period_s: u32,
 }
 
@@ -390,7 +408,8 @@ pub struct RemedyBudgetInput {
     /// The pause after the first attempt, in seconds. The pause doubles with each further attempt.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pause_s: Option<u32>,
-    /// The time without the finding after which the count of attempts begins again, in seconds.
+    /// The time without the finding after which the count of attempts starts again from zero, in
+    /// seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub period_s: Option<u32>,
 }
@@ -416,7 +435,7 @@ pub struct RemedyCondition {
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
     /// Limits the rule to actors of this type, named without modules. For all types, leave the key
-    /// out;
+    /// out.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -435,7 +454,7 @@ pub struct RemedyConditionInput {
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
     /// Limits the rule to actors of this type, named without modules. For all types, leave the key
-    /// out;
+    /// out.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -465,9 +484,11 @@ pub struct RemedyExplanation {
 /// A guard that a rule can switch off.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RemedyGuard {
-    /// Nothing is done if more than a third of the nodes, or of the actors of a type, is affected.
+    /// The rule does not act if more than a third of the nodes, or of the actors of a type, are
+    /// affected.
     CommonCause,
-    /// Nothing is done while versions differ, nor for two minutes after a node has left or started.
+    /// The rule does not act while nodes run different versions, or for two minutes after a node
+    /// has left or started.
     Upgrade,
     /// A value that this version of the client does not know.
     Other(String),
@@ -477,7 +498,7 @@ texts! {
     RemedyGuard { CommonCause = "common_cause", Upgrade = "upgrade", }
 }
 
-/// The behaviour of a rule when a step is due.
+/// The action that a rule takes when a step is due.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RemedyMode {
     /// Does nothing.
@@ -503,7 +524,7 @@ pub enum RemedyOutcome {
     WouldHave,
     /// The proposal waits for an approval.
     Proposed,
-    /// The proposal was approved, and has become an attempt.
+    /// The proposal was approved, and its call was made as a new attempt.
     Approved,
     /// The proposal was rejected.
     Rejected,
@@ -511,11 +532,11 @@ pub enum RemedyOutcome {
     Withdrawn,
     /// The attempt is stored, and the call has not ended.
     Running,
-    /// The call has ended, and the rule checks that the finding stays away.
+    /// The call has ended, and the rule is checking that the finding does not come back.
     Proving,
-    /// The finding has stayed away.
+    /// The finding has not come back.
     Helped,
-    /// The finding has stayed, or has come back.
+    /// The finding has remained, or has come back.
     NotHelped,
     /// The finding could not be checked, or might have ended by itself, so the effect of the call
     /// is unknown.
@@ -540,14 +561,14 @@ texts! {
 /// All rules, with the state that they share.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RemedyOverview {
-    /// Number of attempts that this limit still allows.
+    /// Number of attempts that the hourly limit still allows.
     pub attempts_left: u64,
     /// Maximum number of attempts of all rules in an hour.
     pub attempts_per_hour: u64,
-    /// The reason for which this node can neither act nor record.
+    /// The reason why this node can neither act nor record decisions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
-    /// The pause, while all remedies are paused.
+    /// The pause of all remedies; absent if they are not paused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paused: Option<RemedyPause>,
     /// The rules, sorted by name.
@@ -589,7 +610,7 @@ pub struct RemedyRow {
     /// The caller with whose rights the rule acts; absent for a built-in rule without changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub author: Option<String>,
-    /// The reason for which the rule cannot be used.
+    /// The reason why the rule cannot be used.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
     /// The targets on which the rule has given up.
@@ -611,32 +632,35 @@ pub struct RemedyRow {
 /// A rule that answers alerts with operations.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RemedyRule {
-    /// The time for which the finding must have lasted, in seconds. The finding must also have
-    /// become an alert.
+    /// The time for which the finding of an alert must have lasted before the rule acts, in
+    /// seconds.
     pub after_s: u32,
-    /// The limits for each target.
+    /// The limits on the attempts for each target.
     pub budget: RemedyBudget,
-    /// The names of the experiments on whose findings the rule acts, in any mode but `off`.
+    /// The names of the experiments whose findings the rule acts on, in any mode except `off`.
     #[serde(default)]
     pub experiments: Vec<String>,
-    /// The behaviour of the rule when a step is due.
+    /// The action that the rule takes when a step is due: none, a record, a proposal, or the call
+    /// itself.
     pub mode: RemedyMode,
-    /// The time for which the finding must stay away after a call, in seconds.
+    /// The time for which the finding must stay away before a call counts as having helped, in
+    /// seconds.
     pub proof_s: u32,
     /// The operations, in the order in which the rule tries them. The last step is repeated until
     /// the budget is spent.
     pub steps: Vec<RemedyStep>,
-    /// The operation that takes the steps back, once the finding has stayed away.
+    /// The operation that undoes the steps once the finding has stayed away.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undo: Option<RemedyStep>,
-    /// The guards that are switched off.
+    /// The guards that are switched off. A guard holds the rule back, for example during an
+    /// upgrade.
     #[serde(default)]
     pub unguarded: Vec<RemedyGuard>,
     /// The alerts that the rule answers.
     pub when: RemedyCondition,
 }
 
-/// The reason for which a rule does something about an alert, or does nothing.
+/// The reason why a rule acts on an alert, or does not act.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RemedyState {
     /// The rule is about to act, to propose or to observe, as its mode says.
@@ -649,22 +673,22 @@ pub enum RemedyState {
     Waiting,
     /// All remedies are paused.
     Paused,
-    /// No attempt can be stored, the rule no longer fits the program, or the author's token has
-    /// ended.
+    /// The rule cannot act: no attempt can be stored, the rule no longer fits the program, or its
+    /// author's token is no longer valid.
     Blocked,
     /// The alert is silenced.
     Silenced,
     /// A person has acknowledged the alert.
     Acknowledged,
-    /// The fault was made on purpose.
+    /// The problem was caused on purpose: by a fault, a pause or an experiment.
     OnPurpose,
-    /// Nodes restart, or run different versions.
+    /// Nodes are restarting, or run different versions.
     Upgrade,
     /// Too many nodes or actors are affected.
     CommonCause,
     /// The step does not apply to the target.
     CannotHelp,
-    /// An attempt runs, or is being proved.
+    /// An attempt is running, or its effect is being checked.
     Busy,
     /// The hourly budget of all rules is spent.
     OverBudget,
@@ -692,8 +716,9 @@ texts! {
 /// A step of a rule: an operation and its arguments.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RemedyStep {
-    /// The arguments by name, with `$node`, `$process` and `$child` as whole values. By default,
-    /// the arguments with which the finding offers the operation.
+    /// The arguments by name. A whole value may be one of the placeholders `$node`, `$process` (the
+    /// actor id) and `$child`. By default, the rule uses the arguments with which the finding
+    /// offers the operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub arguments: Option<BTreeMap<String, Value>>,
     /// The name of the operation.
@@ -703,8 +728,9 @@ pub struct RemedyStep {
 /// A step of a rule: an operation and its arguments.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RemedyStepInput {
-    /// The arguments by name, with `$node`, `$process` and `$child` as whole values. By default,
-    /// the arguments with which the finding offers the operation.
+    /// The arguments by name. A whole value may be one of the placeholders `$node`, `$process` (the
+    /// actor id) and `$child`. By default, the rule uses the arguments with which the finding
+    /// offers the operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub arguments: Option<BTreeMap<String, Value>>,
     /// The name of the operation.
@@ -724,6 +750,6 @@ pub struct ReplayedAlert {
     pub reason: String,
     /// The decision; `due` if the rule would have acted.
     pub state: RemedyState,
-    /// The target, by which the budget counts.
+    /// The target against which the budget is counted.
     pub target: String,
 }

@@ -20,12 +20,12 @@ impl Client {
         )
     }
 
-    /// Creates a sandbox: processes on several nodes that start and end together.
+    /// Creates a sandbox: actors that start and stop together.
     ///
-    /// If one node cannot start its share, the other nodes end theirs, unless `best_effort` is set.
-    /// The voters keep the definition, so any node can change or delete the sandbox, and it
-    /// outlives them all. A repeated request with the same `Idempotency-Key` to the same node does
-    /// not create another sandbox.
+    /// The actors may run on several nodes. If one node cannot start its actors, the other nodes
+    /// stop theirs, unless `best_effort` is set. The voters keep the definition, so any node can
+    /// change or delete the sandbox, and the sandbox survives a restart of all nodes. A repeated
+    /// request with the same `Idempotency-Key` to the same node does not create another sandbox.
     ///
     /// `POST /api/v1/cluster/sandboxes`
     #[inline]
@@ -36,10 +36,10 @@ impl Client {
         )
     }
 
-    /// Deletes a sandbox and ends its processes on every node, from the leaves up.
+    /// Deletes a sandbox, and stops its actors on every node.
     ///
-    /// A node that does not respond is listed as pending, and its processes end as soon as it
-    /// responds. `reasons` names processes that do not end.
+    /// Children stop before their supervisors. A node that does not respond is listed as pending,
+    /// and its actors stop as soon as it responds. `reasons` names the actors that do not stop.
     ///
     /// [`Call::query`] sets `stop_ms`.
     ///
@@ -54,7 +54,7 @@ impl Client {
 
     /// Ends all faults in a sandbox.
     ///
-    /// Returns those that went on. Cuts between nodes end by themselves.
+    /// The response lists the faults that were still active. Cuts between nodes end by themselves.
     ///
     /// `DELETE /api/v1/cluster/sandboxes/{id}/faults`
     #[inline]
@@ -66,7 +66,9 @@ impl Client {
         )
     }
 
-    /// Streams what happens to a sandbox: changes, lost nodes, failed and restarted processes.
+    /// Streams the events of a sandbox.
+    ///
+    /// The events report changes, lost nodes, and actors that fail or restart.
     ///
     /// The data of each event is `ClusterEvent`: see [`Event::read`](crate::Event::read).
     ///
@@ -85,9 +87,10 @@ impl Client {
         )
     }
 
-    /// Returns the definition of a sandbox, which `sandbox.create` takes, also on another cluster.
+    /// Exports the definition of a sandbox, for `sandbox.create`.
     ///
-    /// `arsenal sandbox export ID > FILE` writes a file for `arsenal sandbox create --file`.
+    /// The definition also works on another cluster. `arsenal sandbox export ID > FILE` writes a
+    /// file for `arsenal sandbox create --file`.
     ///
     /// `GET /api/v1/cluster/sandboxes/{id}/definition`
     #[inline]
@@ -98,7 +101,7 @@ impl Client {
         )
     }
 
-    /// Changes the time for which a sandbox lives, counted from now.
+    /// Sets a new time to live for a sandbox, counted from now.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/extend`
     #[inline]
@@ -115,10 +118,11 @@ impl Client {
         )
     }
 
-    /// Begins a fault that concerns the processes of one sandbox alone.
+    /// Injects a fault into one sandbox.
     ///
-    /// `kill` ends processes, `delay` and `drop` concern the messages of instrumented actors, and
-    /// `cut` a link between nodes of a simulated cluster. All but `kill` end by themselves.
+    /// The fault affects only the actors of this sandbox. `kill` kills actors. `delay` and `drop`
+    /// affect the messages of instrumented actors. `cut` cuts a link between nodes of a simulated
+    /// cluster. All faults except `kill` end by themselves.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/faults`
     #[inline]
@@ -135,10 +139,10 @@ impl Client {
         )
     }
 
-    /// Shows a sandbox: its definition, its state, and the reports of its nodes.
+    /// Shows the definition and the state of a sandbox on each node.
     ///
-    /// `shares` has the wanted and the running processes of each node, their restarts, errors and
-    /// resources.
+    /// For each node, `shares` has the actors that should run and those that do, with their
+    /// restarts, errors and resource use.
     ///
     /// `GET /api/v1/cluster/sandboxes/{id}`
     #[inline]
@@ -157,10 +161,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/sandboxes").query_of(query))
     }
 
-    /// Sends messages to processes of a sandbox, to test them.
+    /// Starts a load of test messages on the actors of a sandbox.
     ///
     /// The response is the first report. `sandbox.report` has the latencies and failures, and
-    /// compares runs. Each node sends to its own processes, at this rate whether they reply or not.
+    /// compares runs. Each node sends to its own actors, and keeps to the rate whether they reply
+    /// or not.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/load`
     #[inline]
@@ -177,10 +182,10 @@ impl Client {
         )
     }
 
-    /// Moves processes of a sandbox to another node, with their state.
+    /// Moves actors of a sandbox to another node, with their state.
     ///
-    /// The state travels if its type derives `ArsenalState` and the blueprint reads it. Otherwise,
-    /// the processes start anew.
+    /// An actor keeps its state if the state's type derives `ArsenalState` and the blueprint reads
+    /// it. Otherwise, the actor starts with a new state.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/migrate`
     #[inline]
@@ -197,9 +202,10 @@ impl Client {
         )
     }
 
-    /// Pauses all actors of a sandbox: messages wait until it is resumed.
+    /// Pauses all actors of a sandbox.
     ///
-    /// Only instrumented actors can be paused; `not_paused` in the reports counts the others.
+    /// Messages wait until `sandbox.resume`. Only instrumented actors can be paused; `not_paused`
+    /// in the reports counts the others.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/pause`
     #[inline]
@@ -211,11 +217,11 @@ impl Client {
         )
     }
 
-    /// Lets a sandbox run another program, or the previous one again.
+    /// Switches a sandbox to another program, or back to the previous one.
     ///
-    /// For sandboxes with `isolation` = `process`. The new program starts beside the old one, which
-    /// ends as soon as the processes of the new one run. If they do not start on all nodes, the old
-    /// program stays.
+    /// The sandbox must run in processes of its own (`isolation` = `process`). The new program
+    /// starts beside the old one, which ends as soon as the actors of the new one run. If they do
+    /// not start on all nodes, the old program stays.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/reload`
     #[inline]
@@ -232,10 +238,10 @@ impl Client {
         )
     }
 
-    /// Reports what happened during a load on a sandbox: latencies, failures, faults.
+    /// Reports the latencies, failures and faults during a sandbox's load.
     ///
-    /// `baseline` compares it with another run, also of another sandbox, such as one with another
-    /// version of the program.
+    /// `baseline` compares the run with another run. That run may belong to another sandbox, such
+    /// as a sandbox with another version of the program.
     ///
     /// `GET /api/v1/cluster/sandboxes/{id}/report`
     #[inline]
@@ -252,11 +258,11 @@ impl Client {
         )
     }
 
-    /// Restarts processes of a sandbox: all, or those on one node, of one blueprint, or with one
-    /// name.
+    /// Restarts all actors of a sandbox, or some of them.
     ///
-    /// A sandbox that has failed starts again as a whole, on the nodes that are there. Processes
-    /// whose node is not in the cluster start on other nodes.
+    /// The actors can be selected by node, by blueprint or by name. A sandbox that has failed
+    /// starts again as a whole, on the nodes that are available. Actors whose node is not in the
+    /// cluster start on other nodes.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/restart`
     #[inline]
@@ -273,7 +279,7 @@ impl Client {
         )
     }
 
-    /// Lets the actors of a paused sandbox continue.
+    /// Resumes the actors of a paused sandbox.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/resume`
     #[inline]
@@ -285,9 +291,9 @@ impl Client {
         )
     }
 
-    /// Changes the number of processes of one child.
+    /// Changes the number of actors of one child of a sandbox.
     ///
-    /// Processes that run already stay where they are, as far as they are wanted.
+    /// Running actors that are still needed stay on their nodes.
     ///
     /// `POST /api/v1/cluster/sandboxes/{id}/scale`
     #[inline]
@@ -304,9 +310,9 @@ impl Client {
         )
     }
 
-    /// Ends the loads on a sandbox.
+    /// Stops all loads on a sandbox.
     ///
-    /// Returns the report of the last one.
+    /// The response is the report of the last load.
     ///
     /// `DELETE /api/v1/cluster/sandboxes/{id}/load`
     #[inline]
@@ -322,7 +328,7 @@ impl Client {
 /// The body of [`Client::sandbox_clone`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxCloneBody {
-    /// The name of the new sandbox; that of the existing one if absent.
+    /// The name of the new sandbox. By default, the name of the existing sandbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
@@ -330,22 +336,23 @@ pub struct SandboxCloneBody {
 /// The body of [`Client::sandbox_create`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxCreateBody {
-    /// Starts what can be started now. The state of the sandbox says what is missing; it starts as
-    /// soon as that is possible.
+    /// Starts the actors that can start now, even if others cannot. The state of the sandbox says
+    /// which actors are missing; they start as soon as they can.
     #[serde(default, skip_serializing_if = "is_default")]
     pub best_effort: bool,
-    /// The processes to start. May be empty.
+    /// The actors to start. May be empty.
     pub children: Vec<ChildRequestInput>,
-    /// The separation of the sandbox from its nodes.
+    /// The isolation of the sandbox: its actors run inside the nodes, or in separate operating
+    /// system processes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub isolation: Option<Isolation>,
-    /// Labels of the sandbox, by which `sandbox.list` can select it: at most 64, of 1 KiB each.
+    /// Labels by which `sandbox.list` can select the sandbox: at most 64, of 1 KiB each.
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
     /// The limits on each node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limits: Option<SandboxLimitsInput>,
-    /// The name of the sandbox, as text for users. It need not be unique.
+    /// A name by which people recognise the sandbox. It need not be unique.
     pub name: String,
     /// The labels that the nodes must have. The label `zone` is the zone of a node.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -353,19 +360,20 @@ pub struct SandboxCreateBody {
     /// The nodes to use; all nodes that are up if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nodes: Option<Vec<String>>,
-    /// The consequence for the processes of a lost node.
+    /// The policy for the actors of a node that is lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_node_loss: Option<NodeLoss>,
-    /// The placement of the processes on the nodes.
+    /// The strategy that distributes the actors over the nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub placement_strategy: Option<PlacementStrategy>,
-    /// The program of the sandbox, with `isolation` = `process`; that of the nodes if absent.
+    /// The program that runs the actors, with `isolation` = `process`; the program of the nodes if
+    /// absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<SandboxProgramInput>,
-    /// The reaction to a process that fails.
+    /// The rules for restarting an actor that fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub restart: Option<RestartRulesInput>,
-    /// Time in seconds after which the sandbox is deleted; never if absent.
+    /// Deletes the sandbox automatically after this time, in seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time_to_live_s: Option<u32>,
 }
@@ -373,8 +381,8 @@ pub struct SandboxCreateBody {
 /// The query of [`Client::sandbox_events`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxEventsQuery {
-    /// Starts with those among this many of the last events of the cluster, if the request has no
-    /// `Last-Event-ID`.
+    /// Number of past events of the cluster to search first; those about this sandbox are sent.
+    /// Ignored if the request has a `Last-Event-ID`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replay: Option<u32>,
 }
@@ -382,10 +390,10 @@ pub struct SandboxEventsQuery {
 /// The body of [`Client::sandbox_extend`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxExtendBody {
-    /// Lets it live until it is deleted by hand, instead of a time.
+    /// Keeps the sandbox until somebody deletes it, instead of for a limited time.
     #[serde(default, skip_serializing_if = "is_default")]
     pub forever: bool,
-    /// Time in seconds after which it is deleted.
+    /// Time from now until the sandbox is deleted, in seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time_to_live_s: Option<u32>,
 }
@@ -396,21 +404,22 @@ pub struct SandboxFaultBody {
     /// For `cut`: the two nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub between: Option<Vec<String>>,
-    /// Maximum number of processes on each node; all if absent. `kill` takes one.
+    /// Maximum number of actors that get the fault on each node. If absent, all actors get it,
+    /// except that `kill` kills only one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// For `delay`: the time in ms for which each message waits.
+    /// For `delay`: the time for which each message waits, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delay_ms: Option<u32>,
-    /// Duration in ms of all but `kill`. The fault ends by itself.
+    /// For all kinds but `kill`: the time after which the fault ends by itself, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u32>,
     /// The kind of the fault.
     pub kind: SandboxFaultKind,
-    /// For `drop`: the part of the messages that is dropped, in percent.
+    /// For `drop`: the percentage of the messages that is dropped.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub percent: Option<u32>,
-    /// Only processes of this blueprint, or the one with this name; all if absent.
+    /// Only the actors of this blueprint, or the actor with this name; all actors if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }
@@ -438,22 +447,22 @@ pub struct SandboxListQuery {
 /// The body of [`Client::sandbox_load`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxLoadBody {
-    /// Duration in seconds.
+    /// The time for which messages are sent, in seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_s: Option<u32>,
     /// The message as JSON, as in `process.message`. In it, the text `$number` stands for the
-    /// number of the message, and `$process` for the name of its receiver.
+    /// number of the message, and `$process` for the name of the receiving actor.
     pub message: Value,
-    /// Number of messages per second to each process.
+    /// Number of messages per second to each actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rate: Option<u32>,
-    /// The name of the run, for `sandbox.report`; by default the time.
+    /// The name of the run, for `sandbox.report`; by default its start time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<String>,
-    /// Time in ms after which a missing reply counts as failed.
+    /// The time after which a message without a reply counts as failed, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub timeout_ms: Option<u32>,
-    /// Only processes of this blueprint, or the one with this name; all if absent.
+    /// Only the actors of this blueprint, or the actor with this name; all actors if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }
@@ -461,25 +470,25 @@ pub struct SandboxLoadBody {
 /// The body of [`Client::sandbox_migrate`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxMigrateBody {
-    /// Only processes of this blueprint.
+    /// Only actors of this blueprint.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blueprint: Option<String>,
-    /// Maximum number of processes; all if absent.
+    /// Maximum number of actors to move. By default, all.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// The node that they are on.
+    /// The node from which the actors move.
     pub from: String,
-    /// The node that they move to.
+    /// The node to which the actors move.
     pub to: String,
 }
 
 /// The body of [`Client::sandbox_reload`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxReloadBody {
-    /// The new program; that of the nodes if absent.
+    /// The new program. By default, the program that the nodes run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<SandboxProgramInput>,
-    /// Returns to the program before the last reload instead.
+    /// Returns to the program that ran before the last reload.
     #[serde(default, skip_serializing_if = "is_default")]
     pub rollback: bool,
 }
@@ -487,13 +496,13 @@ pub struct SandboxReloadBody {
 /// The query of [`Client::sandbox_report`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxReportQuery {
-    /// The name of the run; the last one if absent.
+    /// The name of the run. By default, the last run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<String>,
     /// Another run to compare with: `RUN`, or `SANDBOX/RUN`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub baseline: Option<String>,
-    /// Maximum time in ms to wait for the end of the run.
+    /// Maximum time to wait for the end of the run, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait_ms: Option<u32>,
 }
@@ -501,10 +510,10 @@ pub struct SandboxReportQuery {
 /// The body of [`Client::sandbox_restart`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxRestartBody {
-    /// Only processes on this node.
+    /// Only actors on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// Only processes of this blueprint, or the one with this name.
+    /// Only actors of this blueprint, or the actor with this name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub only: Option<String>,
 }
@@ -512,18 +521,19 @@ pub struct SandboxRestartBody {
 /// The body of [`Client::sandbox_scale`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SandboxScaleBody {
-    /// The blueprint of the child; its position in `children`, from zero, if several have the same.
+    /// The child to scale: the name of its blueprint or, if several children have that blueprint,
+    /// its position in `children`, counted from zero.
     pub child: String,
-    /// The new number of processes.
+    /// The new number of actors.
     pub count: u32,
 }
 
-/// A fault that was applied on a node.
+/// A fault that was injected on a node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AppliedFault {
-    /// Number of actors that it concerns.
+    /// Number of actors that the fault affects.
     pub actors: u32,
-    /// The time at which it began (RFC 3339).
+    /// The time at which the fault was injected (RFC 3339).
     pub at: String,
     /// The kind of the fault.
     pub kind: SandboxFaultKind,
@@ -531,16 +541,16 @@ pub struct AppliedFault {
     pub node: String,
 }
 
-/// Some processes of one child on a node. Their names end in consecutive numbers.
+/// The actors of one child on a node. Their names end in consecutive numbers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Assigned {
     /// The position of the child in `children`, from zero.
     pub child: u32,
-    /// Number of processes.
+    /// Number of actors.
     pub count: u32,
-    /// The number of the first process.
+    /// The number of the first actor.
     pub first: u32,
-    /// The node that they move from, with their state.
+    /// The node that the actors move from, with their state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
 }
@@ -549,18 +559,18 @@ pub struct Assigned {
 /// the other one has no such number.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Baseline {
-    /// Its number of messages without the expected result.
+    /// Number of failed messages in the other run.
     pub failed: u64,
-    /// Its median time to a reply, in ms.
+    /// The other run's median time to a reply, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p50_ms: Option<f64>,
     /// Ratio of the median times.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p50_ratio: Option<f64>,
-    /// Its time for 99 % of the replies, in ms.
+    /// The other run's 99th percentile of the time to a reply, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p99_ms: Option<f64>,
-    /// Ratio of the times for 99 % of the replies.
+    /// Ratio of the 99th percentiles.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p99_ratio: Option<f64>,
     /// Ratio of the replies per second.
@@ -572,49 +582,49 @@ pub struct Baseline {
     pub sandbox: String,
 }
 
-/// Some processes of one blueprint.
+/// A number of actors of one blueprint.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChildRequest {
-    /// The arguments of the blueprint, the same for all processes.
+    /// The arguments of the blueprint, the same for all actors.
     #[serde(default)]
     pub arguments: BTreeMap<String, Value>,
     /// The name of the blueprint.
     pub blueprint: String,
-    /// Processes that start below each of these processes, which supervises them.
+    /// Actors that start below each of these actors, and are supervised by it.
     #[serde(default)]
     pub children: Vec<ChildRequest>,
-    /// Number of processes to start.
+    /// Number of actors to start.
     pub count: u32,
-    /// The nodes for these processes, among those of the sandbox; all of them if absent.
+    /// The nodes for these actors, among those of the sandbox; all of them if absent.
     pub nodes: Option<Vec<String>>,
 }
 
-/// Some processes of one blueprint.
+/// A number of actors of one blueprint.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChildRequestInput {
-    /// The arguments of the blueprint, the same for all processes.
+    /// The arguments of the blueprint, the same for all actors.
     #[serde(default, skip_serializing_if = "is_default")]
     pub arguments: BTreeMap<String, Value>,
     /// The name of the blueprint.
     pub blueprint: String,
-    /// Processes that start below each of these processes, which supervises them.
+    /// Actors that start below each of these actors, and are supervised by it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub children: Vec<ChildRequestInput>,
-    /// Number of processes to start.
+    /// Number of actors to start.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// The nodes for these processes, among those of the sandbox; all of them if absent.
+    /// The nodes for these actors, among those of the sandbox; all of them if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nodes: Option<Vec<String>>,
 }
 
-/// The separation of a sandbox from its nodes.
+/// The isolation of a sandbox from its nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Isolation {
-    /// Its processes run in the nodes, under a supervisor of their own.
+    /// The actors run inside the nodes, under a supervisor of their own.
     InNode,
-    /// Each node starts an operating system process for them, which can have limits on memory and
-    /// CPU. Whatever happens in it does not affect the node.
+    /// Each node starts an operating system process for the actors, which can have limits on memory
+    /// and CPU. Whatever happens in that process does not affect the node.
     Process,
     /// A value that this version of the client does not know.
     Other(String),
@@ -624,14 +634,14 @@ texts! {
     Isolation { InNode = "in_node", Process = "process", }
 }
 
-/// The consequence for the processes of a lost node.
+/// The policy for the actors of a node that is lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeLoss {
-    /// They start again when the node returns.
+    /// The actors start again when the node returns.
     Hold,
-    /// They start again on the other nodes of the sandbox.
+    /// The actors start again on the other nodes of the sandbox.
     Reschedule,
-    /// The whole sandbox ends, and says why.
+    /// The whole sandbox fails, and its `reason` says why.
     Fail,
     /// A value that this version of the client does not know.
     Other(String),
@@ -641,18 +651,18 @@ texts! {
     NodeLoss { Hold = "hold", Reschedule = "reschedule", Fail = "fail", }
 }
 
-/// The strategy for distributing the processes of a sandbox over the nodes.
+/// The strategy for distributing the actors of a sandbox over the nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlacementStrategy {
-    /// As evenly over the nodes as possible.
+    /// Spreads the actors over the nodes as evenly as possible.
     Spread,
-    /// All on one node.
+    /// Puts all actors on one node.
     Pack,
-    /// By the names of the processes, so that few of them move if nodes come or go.
+    /// Chooses the node by the name of the actor, so that few actors move if nodes join or leave.
     Uniform,
-    /// On the nodes with the fewest processes.
+    /// Puts the actors on the nodes that have the fewest actors.
     LeastLoaded,
-    /// On the nodes that each child names.
+    /// Puts the actors on the nodes that each child names.
     Explicit,
     /// A value that this version of the client does not know.
     Other(String),
@@ -663,29 +673,31 @@ texts! {
     LeastLoaded = "least_loaded", Explicit = "explicit", }
 }
 
-/// The reaction to a process that fails.
+/// The rules for restarting an actor that fails.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RestartRules {
-    /// Number of restarts on a node within `max_seconds`. After one more, all processes of the
-    /// sandbox on the node end.
+    /// Maximum number of restarts on a node within the restart window. After one more failure, all
+    /// actors of the sandbox on that node end.
     pub max_restarts: u32,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     pub max_seconds: u32,
-    /// The processes that start again. A process that ends without an error does not.
+    /// The actors that restart after a failure. An actor that ends without an error is not
+    /// restarted.
     pub strategy: RestartStrategy,
 }
 
-/// The reaction to a process that fails.
+/// The rules for restarting an actor that fails.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RestartRulesInput {
-    /// Number of restarts on a node within `max_seconds`. After one more, all processes of the
-    /// sandbox on the node end.
+    /// Maximum number of restarts on a node within the restart window. After one more failure, all
+    /// actors of the sandbox on that node end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_restarts: Option<u32>,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_seconds: Option<u32>,
-    /// The processes that start again. A process that ends without an error does not.
+    /// The actors that restart after a failure. An actor that ends without an error is not
+    /// restarted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub strategy: Option<RestartStrategy>,
 }
@@ -696,12 +708,12 @@ pub struct RunReport {
     /// The comparison with another run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub baseline: Option<Baseline>,
-    /// The same by error.
+    /// Number of failed messages for each error.
     #[serde(default, skip_serializing_if = "is_default")]
     pub errors: BTreeMap<String, u64>,
-    /// Number of messages without the expected result.
+    /// Number of messages that failed: they were not delivered, or got no reply.
     pub failed: u64,
-    /// The faults of the time.
+    /// The faults that were injected during the run.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Vec<AppliedFault>,
     /// True if the message has no reply, so that there are no latencies.
@@ -716,15 +728,15 @@ pub struct RunReport {
     /// Median time to the reply, in ms, from the moment at which the message was due.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p50_ms: Option<f64>,
-    /// The same for 90 % of the replies.
+    /// The 90th percentile of the time to the reply, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p90_ms: Option<f64>,
-    /// The same for 99 % of the replies.
+    /// The 99th percentile of the time to the reply, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub p99_ms: Option<f64>,
-    /// Number of processes that failed meanwhile.
+    /// Number of actors that failed during the run.
     pub process_failures: u64,
-    /// Number of processes that got messages.
+    /// Number of actors that got messages.
     pub processes: u32,
     /// Time for which messages were sent, in ms.
     pub ran_ms: u64,
@@ -745,7 +757,7 @@ pub struct RunReport {
     /// Number of messages that were not sent, because too many waited for their replies.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub skipped: Option<u64>,
-    /// The time at which it began (RFC 3339).
+    /// The time at which the run began (RFC 3339).
     pub started_at: String,
     /// The state of the run.
     pub state: RunState,
@@ -756,7 +768,7 @@ pub struct RunReport {
 pub enum RunState {
     /// Messages are being sent.
     Running,
-    /// It is over.
+    /// The run is over.
     Done,
     /// A value that this version of the client does not know.
     Other(String),
@@ -769,60 +781,60 @@ texts! {
 /// A sandbox, as known to the voters.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Sandbox {
-    /// The requested processes.
+    /// The requested actors.
     pub children: Vec<ChildRequest>,
     /// Time of creation (RFC 3339).
     pub created_at: String,
-    /// The user who created it.
+    /// The caller who created the sandbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub created_by: Option<String>,
-    /// The time at which it is deleted (RFC 3339); absent if it lives for ever.
+    /// The time at which the sandbox is deleted (RFC 3339); absent if it never expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<String>,
     /// The id of the sandbox.
     pub id: String,
-    /// The separation from its nodes.
+    /// The isolation of the sandbox from its nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub isolation: Option<Isolation>,
-    /// Its labels.
+    /// The labels of the sandbox.
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
     /// The limits on each node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limits: Option<SandboxLimits>,
-    /// The name of the sandbox, for people.
+    /// The name by which people recognise the sandbox.
     pub name: String,
-    /// The labels that its nodes must have.
+    /// The labels that the nodes of the sandbox must have.
     #[serde(default, skip_serializing_if = "is_default")]
     pub node_labels: BTreeMap<String, String>,
     /// The requested nodes; all that are up if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nodes: Option<Vec<String>>,
-    /// The consequence for the processes of a lost node.
+    /// The policy for the actors of a node that is lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_node_loss: Option<NodeLoss>,
-    /// The node that created it.
+    /// The node that created the sandbox.
     pub owner: String,
-    /// The strategy that distributed its processes over the nodes.
+    /// The strategy that distributed the actors over the nodes.
     pub placement_strategy: PlacementStrategy,
-    /// That program; that of the nodes if absent.
+    /// The program before the last `sandbox.reload`; the program of the nodes if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub previous_program: Option<SandboxProgram>,
-    /// The program that runs its processes; that of the nodes if absent.
+    /// The program that runs the actors; the program of the nodes if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<SandboxProgram>,
-    /// The reason for its state, if there is one to know.
+    /// The reason for the state, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The reaction to a process that fails.
+    /// The rules for restarting an actor that fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub restart: Option<RestartRules>,
-    /// The share of each node.
+    /// The part of the sandbox on each node.
     pub shares: Vec<Share>,
     /// The state of the sandbox.
     pub state: SandboxState,
-    /// Time in seconds for which it lives, from its creation or its last extension; absent if it
-    /// lives for ever.
+    /// The time to live of the sandbox in seconds, from its creation or its last extension; absent
+    /// if it never expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time_to_live_s: Option<u32>,
     /// True if the sandbox had another program before the last `sandbox.reload`.
@@ -833,31 +845,33 @@ pub struct Sandbox {
 /// The definition of a sandbox. `sandbox.export` returns it, and `sandbox.create` takes it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SandboxDefinition {
-    /// The processes to start. May be empty.
+    /// The actors to start. May be empty.
     pub children: Vec<ChildRequest>,
-    /// The separation of the sandbox from its nodes.
+    /// The isolation of the sandbox: its actors run inside the nodes, or in separate operating
+    /// system processes.
     pub isolation: Isolation,
-    /// Labels of the sandbox, by which `sandbox.list` can select it: at most 64, of 1 KiB each.
+    /// Labels by which `sandbox.list` can select the sandbox: at most 64, of 1 KiB each.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
     /// The limits on each node.
     pub limits: SandboxLimits,
-    /// The name of the sandbox, as text for users. It need not be unique.
+    /// A name by which people recognise the sandbox. It need not be unique.
     pub name: String,
     /// The labels that the nodes must have. The label `zone` is the zone of a node.
     #[serde(default)]
     pub node_labels: BTreeMap<String, String>,
     /// The nodes to use; all nodes that are up if absent.
     pub nodes: Option<Vec<String>>,
-    /// The consequence for the processes of a lost node.
+    /// The policy for the actors of a node that is lost.
     pub on_node_loss: NodeLoss,
-    /// The placement of the processes on the nodes.
+    /// The strategy that distributes the actors over the nodes.
     pub placement_strategy: PlacementStrategy,
-    /// The program of the sandbox, with `isolation` = `process`; that of the nodes if absent.
+    /// The program that runs the actors, with `isolation` = `process`; the program of the nodes if
+    /// absent.
     pub program: Option<SandboxProgram>,
-    /// The reaction to a process that fails.
+    /// The rules for restarting an actor that fails.
     pub restart: RestartRules,
-    /// Time in seconds after which the sandbox is deleted; never if absent.
+    /// Deletes the sandbox automatically after this time, in seconds.
     pub time_to_live_s: Option<u32>,
 }
 
@@ -866,22 +880,22 @@ pub struct SandboxDefinition {
 pub struct SandboxDeleted {
     /// The id of the sandbox.
     pub id: String,
-    /// The nodes that did not answer, or on which processes do not end. They are ended as soon as
-    /// that is possible.
+    /// The nodes that did not answer, or on which actors do not end. The actors there are ended as
+    /// soon as possible.
     pub pending: Vec<String>,
     /// The reason for each of these nodes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub reasons: BTreeMap<String, String>,
-    /// Number of processes that were ended.
+    /// Number of actors that were ended.
     pub stopped: u64,
 }
 
-/// A kind of fault that concerns one sandbox alone.
+/// A kind of fault that affects only one sandbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SandboxFaultKind {
-    /// Kills processes.
+    /// Kills actors.
     Kill,
-    /// Lets each message wait before it is handled.
+    /// Delays each message before it is handled.
     Delay,
     /// Drops messages before they are handled.
     Drop,
@@ -895,7 +909,7 @@ texts! {
     SandboxFaultKind { Kill = "kill", Delay = "delay", Drop = "drop", Cut = "cut", }
 }
 
-/// The result of a request for a fault.
+/// The result of injecting a fault.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxFaultResult {
     /// The fault on each node.
@@ -904,60 +918,64 @@ pub struct SandboxFaultResult {
     pub sandbox: String,
 }
 
-/// The limits of a sandbox on each of its nodes. An absent one does not apply.
+/// The limits of a sandbox on each of its nodes. A limit that is absent does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxLimits {
-    /// Number of actors, including those that its processes start. One more does not start, and all
-    /// of them end.
+    /// Maximum number of actors, including those that other actors spawn. An actor beyond the limit
+    /// does not start, and all actors of the sandbox on the node end.
     pub actors: Option<u32>,
-    /// CPU time in percent of one processor, with `isolation` = `process`. Without cgroup v2, it
-    /// only limits the number of threads.
+    /// Maximum CPU time in percent of one processor, with `isolation` = `process`. Without cgroup
+    /// v2, it only limits the number of threads.
     pub cpu_percent: Option<u32>,
-    /// Number of messages that may wait for one actor. An actor with more fails.
+    /// Maximum number of messages that may wait for one actor. An actor with more fails.
     pub mailbox: Option<u32>,
-    /// Memory in MiB, with `isolation` = `process`.
+    /// Maximum memory in MiB, with `isolation` = `process`.
     pub memory_mib: Option<u32>,
-    /// Number of messages that its actors handle in a second. If there are more, they have to wait.
+    /// Maximum number of messages that the actors handle in a second. Further messages wait.
     pub messages_per_second: Option<u32>,
 }
 
-/// The limits of a sandbox on each of its nodes. An absent one does not apply.
+/// The limits of a sandbox on each of its nodes. A limit that is absent does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxLimitsInput {
-    /// Number of actors, including those that its processes start. One more does not start, and all
-    /// of them end.
+    /// Maximum number of actors, including those that other actors spawn. An actor beyond the limit
+    /// does not start, and all actors of the sandbox on the node end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub actors: Option<u32>,
-    /// CPU time in percent of one processor, with `isolation` = `process`. Without cgroup v2, it
-    /// only limits the number of threads.
+    /// Maximum CPU time in percent of one processor, with `isolation` = `process`. Without cgroup
+    /// v2, it only limits the number of threads.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cpu_percent: Option<u32>,
-    /// Number of messages that may wait for one actor. An actor with more fails.
+    /// Maximum number of messages that may wait for one actor. An actor with more fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailbox: Option<u32>,
-    /// Memory in MiB, with `isolation` = `process`.
+    /// Maximum memory in MiB, with `isolation` = `process`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub memory_mib: Option<u32>,
-    /// Number of messages that its actors handle in a second. If there are more, they have to wait.
+    /// Maximum number of messages that the actors handle in a second. Further messages wait.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub messages_per_second: Option<u32>,
 }
 
-/// A program on the nodes that runs the processes of a sandbox.
+/// A program on the nodes that runs the actors of a sandbox.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxProgram {
-    /// Its path, which every node of the sandbox must allow with `--sandbox-program`.
+    /// The path of the program, which every node of the sandbox must allow with
+    /// `--sandbox-program`.
     pub path: String,
-    /// Its SHA-256 hash in hex. If it is absent, that of the first node applies to all.
+    /// The SHA-256 hash of the program in hex. If it is absent, all nodes must have the same hash
+    /// as the first node.
     pub sha256: Option<String>,
 }
 
-/// A program on the nodes that runs the processes of a sandbox.
+/// A program on the nodes that runs the actors of a sandbox.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SandboxProgramInput {
-    /// Its path, which every node of the sandbox must allow with `--sandbox-program`.
+    /// The path of the program, which every node of the sandbox must allow with
+    /// `--sandbox-program`.
     pub path: String,
-    /// Its SHA-256 hash in hex. If it is absent, that of the first node applies to all.
+    /// The SHA-256 hash of the program in hex. If it is absent, all nodes must have the same hash
+    /// as the first node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sha256: Option<String>,
 }
@@ -965,13 +983,13 @@ pub struct SandboxProgramInput {
 /// The state of a sandbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SandboxState {
-    /// All its processes should run, as far as is known.
+    /// All actors of the sandbox are running, as far as is known.
     Running,
-    /// Some of its processes do not run: `shares` says why.
+    /// Some actors of the sandbox do not run: `shares` says why.
     Degraded,
-    /// Its actors handle no messages until it is resumed.
+    /// The actors handle no messages until the sandbox is resumed.
     Paused,
-    /// It has ended: `reason` says why. Its record stays until it is deleted.
+    /// The sandbox has ended: `reason` says why. Its record stays until it is deleted.
     Failed,
     /// A value that this version of the client does not know.
     Other(String),
@@ -985,20 +1003,20 @@ texts! {
 /// The part of a sandbox that runs on one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Share {
-    /// Number of its processes that should run and do not, mostly after failures; absent if none is
-    /// known. `cluster/failures` lists the errors.
+    /// Number of the share's actors that should run but do not, mostly after failures; absent if
+    /// none is known. `process.failures` lists the errors.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failed: Option<u32>,
     /// The generation of the node that the share was started on.
     pub generation: u64,
     /// The node.
     pub node: String,
-    /// Its processes; absent if an earlier release created the sandbox.
+    /// The actors of the share; absent if an earlier release created the sandbox.
     #[serde(default, skip_serializing_if = "is_default")]
     pub plan: Vec<Assigned>,
-    /// Number of processes that were started on the node.
+    /// Number of actors that were started on the node.
     pub processes: u32,
-    /// The report of its node; absent in lists, and if the node does not answer.
+    /// The report of the share's node; absent in lists, and if the node does not answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub report: Option<ShareReport>,
     /// The state of the share.
@@ -1008,25 +1026,25 @@ pub struct Share {
 /// The report of a node on its share.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ShareReport {
-    /// Number of all actors, including those that the processes started.
+    /// Number of all actors, including those that the requested actors spawned.
     pub actors: u32,
     /// CPU time over the last second, in percent of one processor; known with `isolation` =
     /// `process`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cpu_percent: Option<f32>,
-    /// Number of them that have ended by themselves, and are not to run again.
+    /// Number of requested actors that have ended by themselves, and are not restarted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done: Option<u32>,
-    /// Number of failures of processes so far.
+    /// Number of failures of actors so far.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failures: Option<u32>,
-    /// The faults that go on.
+    /// The active faults.
     #[serde(default, skip_serializing_if = "is_default")]
     pub faults: Vec<AppliedFault>,
-    /// The reason for which the node has ended all of them; absent if it has not.
+    /// The reason why the node has ended all actors of the share; absent if it has not.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gave_up: Option<String>,
-    /// The last error of a process.
+    /// The last error of an actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
     /// Memory in bytes; known with `isolation` = `process`.
@@ -1035,24 +1053,24 @@ pub struct ShareReport {
     /// Number of actors that cannot be paused, because they are not instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_paused: Option<u32>,
-    /// The reason for which the program that the sandbox should have does not run on the node, so
-    /// that the earlier one does.
+    /// The reason why the sandbox's new program does not run on the node. The previous program runs
+    /// instead.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program_error: Option<String>,
     /// Number of restarts after failures.
     pub restarts: u32,
-    /// Number of them that run.
+    /// Number of requested actors that are running.
     pub running: u32,
-    /// The node that runs the processes, with `isolation` = `process`.
+    /// The node that runs the actors, with `isolation` = `process`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub runs_on: Option<String>,
-    /// The error of a process whose last start has failed.
+    /// The error of an actor whose last start has failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub start_error: Option<String>,
     /// Number of waiting messages.
     #[serde(default)]
     pub waiting_messages: u64,
-    /// Number of processes that should run.
+    /// Number of requested actors that should run.
     pub wanted: u32,
 }
 
@@ -1060,7 +1078,7 @@ pub struct ShareReport {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShareState {
     /// The share was started, and its node can be reached and has not restarted since. `failed`
-    /// shows if some of its processes no longer run.
+    /// shows if some of its actors no longer run.
     Started,
     /// The node does not answer, so the share may still be running.
     Unreachable,

@@ -49,7 +49,7 @@ pub enum Change {
     },
     /// The split brain is resolved.
     SplitBrainResolved,
-    /// Another process claimed the name of a live node and was refused.
+    /// Another operating system process claimed the name of a live node and was refused.
     NameRefused {
         /// The generation that was refused.
         generation: u64,
@@ -58,13 +58,13 @@ pub enum Change {
         /// The name.
         node: String,
     },
-    /// Other nodes refuse this node because another process with its name is alive. This node
-    /// decides nothing.
+    /// Other nodes refuse this node because another operating system process with its name is
+    /// alive. This node takes no part in decisions.
     NameHeld {
         /// The generation that holds the name.
         holder: u64,
     },
-    /// This node was paused. It confirms its paths before it decides anything.
+    /// This node was frozen for a while. It checks its connections before it decides anything.
     Paused {
         /// Length of the pause in milliseconds.
         for_ms: u64,
@@ -92,30 +92,30 @@ pub enum Change {
         /// Number of such requests since the last report. The other fields describe the first of them.
         times: u32,
     },
-    /// A process failed.
+    /// An actor failed.
     ProcessFailed {
         /// The error message.
         error: String,
-        /// The process name, if it had one.
+        /// The name of the actor, if it had one.
         #[serde(skip_serializing_if = "Option::is_none")]
         name: Option<String>,
-        /// The process id.
+        /// The id of the actor.
         pid: String,
         /// Number of such failures since the last report. The other fields describe the first of them.
         times: u32,
-        /// The type of its actor.
+        /// The type of the actor.
         #[serde(rename = "type")]
         type_: String,
     },
-    /// A process was started to replace a failed one.
+    /// An actor was started to replace a failed one.
     ProcessRestarted {
-        /// The process id.
+        /// The id of the actor.
         pid: String,
-        /// Number of processes of this kind that have replaced failed ones, including this one.
+        /// Number of actors of this kind that have replaced failed ones, including this one.
         restarts: u32,
         /// Number of such restarts since the last report. The other fields describe the first of them.
         times: u32,
-        /// The type of its actor.
+        /// The type of the actor.
         #[serde(rename = "type")]
         type_: String,
     },
@@ -141,11 +141,11 @@ pub enum Change {
     },
     /// An operator cut the link to another node. Both ends report it.
     LinkCut {
-        /// The operator who requested the cut.
+        /// The caller who injected the fault.
         by: String,
         /// The other node.
         node: String,
-        /// The time at which the link heals by itself (RFC 3339).
+        /// The time at which the cut ends by itself (RFC 3339).
         until: String,
     },
     /// The link to another node is no longer cut. Both ends report it.
@@ -191,7 +191,7 @@ pub struct ChromeEvent {
     /// Scope of a moment: `t` for its thread.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub s: Option<String>,
-    /// Local part of the process id, plus one; 0 stands for everything outside of processes.
+    /// Local part of the actor id, plus one; 0 stands for everything outside of actors.
     pub tid: u64,
     /// Time in µs. If the clock of a node is behind, its times are moved forward, so that no arrow
     /// points back in time.
@@ -254,10 +254,10 @@ pub enum Evidence {
         node: String,
         /// The voters of this node.
         ours: Vec<String>,
-        /// Its voters.
+        /// The voters of the other node.
         theirs: Vec<String>,
     },
-    /// Two live processes have the same name. Each of them has a path to a part of the cluster, or
+    /// Two running nodes have the same name. Each of them has a path to a part of the cluster, or
     /// decides alone.
     DuplicateName {
         /// The generations that are alive and not refused by all other nodes.
@@ -282,36 +282,37 @@ pub struct Finding {
     pub advice: String,
     /// Kind of the problem.
     pub code: FindingCode,
-    /// The detector of the program that found it, if `code` is `custom`.
+    /// The name of the program's detector that found the problem, if `code` is `custom`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detector: Option<String>,
     /// Evidence of the problem, as text.
     pub evidence: String,
-    /// The experiment that has probably caused it.
+    /// The experiment that has probably caused the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub experiment: Option<String>,
-    /// Identifier, which stays the same while the problem lasts.
+    /// The id of the finding, which stays the same while the problem lasts.
     pub id: String,
     /// Severity of the problem.
     pub level: FindingLevel,
     /// Consequence of the problem, in one sentence.
     pub meaning: String,
-    /// Name of the number that is worth a chart.
+    /// The key of the entry in `numbers` that is best shown as a chart.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub measure: Option<String>,
-    /// Operations that show more or help, the best first.
+    /// Suggested next steps: operations that show more or repair the problem, the best first.
     pub next: Vec<NextOperation>,
     /// Affected nodes.
     pub nodes: Vec<String>,
     /// Evidence of the problem, in numbers.
     pub numbers: BTreeMap<String, f64>,
-    /// Affected processes, at most ten.
+    /// Affected actors, at most ten.
     #[serde(default, skip_serializing_if = "is_default")]
     pub processes: Vec<String>,
     /// Start of the problem, as far as known (RFC 3339).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
-    /// The line at which the first of the handlers, or one run of the operation, waits.
+    /// The source line at which the first affected handler, or one run of the affected operation,
+    /// waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stack: Option<WaitStack>,
     /// Short description of the problem.
@@ -322,10 +323,10 @@ pub struct Finding {
     pub type_: Option<String>,
 }
 
-/// A kind of problem. Findings of the same level are in this order.
+/// The kind of a problem. Findings of the same level are sorted in this order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FindingCode {
-    /// Two sides claim to decide.
+    /// Two sides of the cluster both claim the quorum.
     SplitBrain,
     /// Most voters are missing on this side.
     Minority,
@@ -333,7 +334,7 @@ pub enum FindingCode {
     NoLeader,
     /// The voters have a leader, but it cannot commit.
     LeaderStalled,
-    /// The copies of what the voters decided are not equal.
+    /// The nodes have different copies of the voters' decisions.
     CopiesDiffer,
     /// The nodes form groups that do not reach each other.
     Partition,
@@ -369,7 +370,7 @@ pub enum FindingCode {
     DiskShort,
     /// Actors wait for each other.
     Deadlock,
-    /// Two processes have a name that only one may have.
+    /// Two actors have the same name, although it must be unique.
     NamesInConflict,
     /// A child of the cluster does not run.
     ChildMissing,
@@ -377,39 +378,39 @@ pub enum FindingCode {
     StuckHandler,
     /// More messages arrive than are handled.
     MailboxGrowth,
-    /// Processes of several types fail below one supervisor.
+    /// Actors of several types fail below one supervisor.
     FailingTree,
-    /// Processes fail repeatedly.
+    /// Actors fail repeatedly.
     CrashLoop,
     /// An operation fails.
     OperationFailing,
-    /// An operation takes almost too long.
+    /// An operation comes close to its time limit.
     OperationSlow,
-    /// A child of the cluster was restarted almost too often.
+    /// A child of the cluster is close to its restart limit.
     RestartsShort,
-    /// Processes do not do their work for another reason.
+    /// Actors do not do their work for another reason, such as a pause.
     ProcessUnwell,
-    /// Processes of a sandbox ended with their node.
+    /// Actors of a sandbox ended with their node.
     SandboxLost,
-    /// Processes of a sandbox do not run, and do not start by themselves.
+    /// Actors of a sandbox do not run, and do not start by themselves.
     SandboxStopped,
-    /// Processes of a sandbox go on without it.
+    /// Actors of a sandbox keep running without their sandbox.
     SandboxOrphaned,
     /// A child of the cluster runs on the wrong node.
     ChildMisplaced,
     /// A node differs from the others.
     NodeDiffers,
-    /// A measurement suddenly differs from its past.
+    /// A measurement suddenly differs from its usual values.
     Anomaly,
-    /// A voter has left the cluster, and is still one.
+    /// A node has left the cluster, but is still a voter.
     VoterMissing,
     /// The nodes run different versions.
     VersionSkew,
-    /// Processes have failed.
+    /// Actors have failed.
     Failures,
-    /// The program has found a problem by itself.
+    /// A detector of the program has found a problem.
     Custom,
-    /// A remedy has not helped, and tries no more.
+    /// A remedy has not helped, and has given up.
     RemedyExhausted,
     /// A value that this version of the client does not know.
     Other(String),
@@ -454,7 +455,8 @@ texts! {
 pub struct HandlerTimes {
     /// The longest measured duration.
     pub max_us: f64,
-    /// Number of measured handlers: all, or one of 64 and the first in each tenth of a second.
+    /// Number of handlers that were timed: either all, or one in 64 and the first in each tenth of
+    /// a second.
     pub measured: u64,
     /// The 50th percentile.
     pub p50_us: f64,
@@ -469,32 +471,32 @@ pub struct HandlerTimes {
 pub struct Handling {
     /// Running time, in ms.
     pub for_ms: u64,
-    /// The message that it handles, if its name is known; or the running callback, such as
+    /// The message that is being handled, if its name is known; or the running callback, such as
     /// `pre_start`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// True if the handler is waiting for something. If not, it keeps a thread busy and cannot be
-    /// killed.
+    /// True if the handler is waiting for something. If false, the handler keeps a thread busy and
+    /// cannot be killed.
     pub waits: bool,
 }
 
-/// The health of a process.
+/// The health of an actor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Health {
-    /// The reasons, as text for people; empty if the process is healthy.
+    /// The reasons for the status, as readable text; empty if the actor is healthy.
     pub reasons: Vec<String>,
     /// The worst status among the reasons.
     pub status: HealthStatus,
 }
 
-/// The health status of a process.
+/// The health status of an actor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HealthStatus {
     /// No problem is known.
     Ok,
-    /// Needs attention.
+    /// There is a problem that needs attention.
     Warning,
-    /// Does not do its work.
+    /// There is a problem that keeps work from being done.
     Critical,
     /// A value that this version of the client does not know.
     Other(String),
@@ -504,16 +506,16 @@ texts! {
     HealthStatus { Ok = "ok", Warning = "warning", Critical = "critical", }
 }
 
-/// Numbers of processes by health status.
+/// Numbers of actors by health status.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct HealthTotals {
-    /// Processes that do not do their work.
+    /// Actors that do not do their work.
     pub critical: u64,
-    /// Processes without known problems.
+    /// Actors without known problems.
     pub ok: u64,
-    /// Processes that are not instrumented.
+    /// Actors that are not instrumented.
     pub unknown: u64,
-    /// Processes that need attention.
+    /// Actors that need attention.
     pub warning: u64,
 }
 
@@ -524,11 +526,11 @@ pub enum HealthVerdict {
     Healthy,
     /// An operator should look at something.
     Warning,
-    /// It is not known, because it does not answer.
+    /// The health is not known, because the node does not answer.
     Unknown,
-    /// A part does not work.
+    /// A part of the cluster or the node does not work.
     Degraded,
-    /// The whole does not work.
+    /// The cluster or the node as a whole does not work.
     Critical,
     /// A value that this version of the client does not know.
     Other(String),
@@ -542,12 +544,13 @@ texts! {
 /// The reason why a client that follows the events missed some of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Missed {
-    /// The node was restarted since the last event. Its events since then follow, as far as they
+    /// The node was restarted since the last event. Its events since the restart follow, if they
     /// are still in its log.
     Restarted,
-    /// The last event came from another node, whose numbers mean nothing here. New events follow.
+    /// The last event came from another node, whose event numbers do not apply to this node. New
+    /// events follow.
     OtherNode,
-    /// The log no longer holds all of them. The events that it still holds follow.
+    /// The log no longer holds all of the missed events. The events that it still holds follow.
     Forgotten,
     /// A value that this version of the client does not know.
     Other(String),
@@ -573,10 +576,10 @@ texts! {
     Mode { Cluster = "cluster", Simulated = "simulated", }
 }
 
-/// An operation that shows more or helps, ready to be sent.
+/// A suggested next step: an operation that shows more or repairs a problem, ready to be sent.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NextOperation {
-    /// The body; absent if it needs none.
+    /// The request body; absent if the operation needs none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub body: Option<BTreeMap<String, Value>>,
     /// Short description of the operation.
@@ -609,7 +612,7 @@ pub struct NodeInfo {
     /// The process id in the operating system.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub os_process: Option<u32>,
-    /// The numbers of processes on the node.
+    /// The numbers of actors on the node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub processes: Option<ProcessCounts>,
     /// The program that the node is part of, with its version.
@@ -626,7 +629,7 @@ pub struct NodeInfo {
     /// The role of the node in quorum decisions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub role: Option<Role>,
-    /// The sandbox that the node runs, if another node has started it for that alone.
+    /// The sandbox that the node runs, if another node has started it only for that sandbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<String>,
     /// The time since which the status holds (RFC 3339).
@@ -665,7 +668,7 @@ pub struct NodeProfile {
     /// The cluster of the node, in a profile of several clusters.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cluster: Option<String>,
-    /// The CPU time of the node's whole process; only for the kind `cpu`.
+    /// The CPU time of the node's whole process, in ms; only for the kind `cpu`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cpu_ms: Option<u64>,
     /// Number of samples whose stacks do not reach the start of their thread.
@@ -682,10 +685,10 @@ pub struct NodeProfile {
     pub samples: u64,
 }
 
-/// The state of a session on one node.
+/// The state of a trace on one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeSession {
-    /// Reason for the end; absent while the session runs.
+    /// Reason for the end; absent while the trace runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended: Option<SessionEnd>,
     /// Time of the end (RFC 3339).
@@ -708,7 +711,7 @@ pub enum NodeStatus {
     Down,
     /// Other nodes can reach the node, but this node cannot.
     Partitioned,
-    /// The node left on purpose.
+    /// The node has left the cluster gracefully.
     Left,
     /// A value that this version of the client does not know.
     Other(String),
@@ -722,13 +725,13 @@ texts! {
 /// The progress of a run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct OperationRunProgress {
-    /// Number of parts of the work that are done.
+    /// Number of units of work that are done.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done: Option<u64>,
-    /// The current step, for people.
+    /// A description of the current step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,
-    /// Number of all parts, if it is known.
+    /// Total number of units of work, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub total: Option<u64>,
 }
@@ -736,17 +739,17 @@ pub struct OperationRunProgress {
 /// The state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OperationRunState {
-    /// The function runs.
+    /// The operation is running.
     Running,
-    /// The function was asked to stop, and still runs.
+    /// The operation was asked to stop, and is still running.
     Cancelling,
-    /// The function has returned its result.
+    /// The operation has returned its result.
     Succeeded,
-    /// The function has returned an error, has panicked or has reached its time limit.
+    /// The operation has returned an error, has panicked or has reached its time limit.
     Failed,
-    /// The function has stopped early, because it was asked to.
+    /// The operation has stopped early, because it was asked to.
     Cancelled,
-    /// The server that had the run has ended or does not answer, so the outcome is unknown.
+    /// The server that ran the operation has stopped or does not answer, so the outcome is unknown.
     Lost,
     /// A value that this version of the client does not know.
     Other(String),
@@ -787,58 +790,58 @@ texts! {
     Partition { Any = "any", Majority = "majority", }
 }
 
-/// A process. Unknown values are absent, never zero.
+/// An actor. Unknown values are absent, never zero.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Process {
-    /// Number of processes that it supervises.
+    /// Number of actors that it supervises.
     pub children: u64,
     /// Number of its children that have failed; only instrumented children are counted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub children_failed: Option<u32>,
-    /// The counters of the process; absent if it is not instrumented.
+    /// The counters of the actor; absent if it is not instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub counts: Option<ProcessCounters>,
-    /// The health of the process, with reasons; absent if it is not instrumented.
+    /// The health of the actor, with reasons; absent if it is not instrumented.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
-    /// True if the messages and handlers of the process are counted. If not, only the data of
-    /// ractor is known.
+    /// True if the messages and handlers of the actor are counted. If false, only the data that
+    /// ractor provides is known.
     pub instrumented: bool,
-    /// The kind of the process.
+    /// The kind of the actor.
     pub kind: ProcessKind,
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The node that the process runs on.
+    /// The node that the actor runs on.
     pub node: String,
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: String,
-    /// True if operations that would change the process are refused.
+    /// True if operations that would change the actor are refused.
     pub protected: bool,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// The number that the list is sorted by, with its value for this process; absent if the list
-    /// is not sorted by a number.
+    /// The metric by which the list is sorted, with its value for this actor; absent if the list is
+    /// not sorted by a metric.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rank: Option<Rank>,
-    /// True if the process has a name in Arsenal's registry.
+    /// True if the actor has a name in Arsenal's registry.
     pub registered: bool,
-    /// The sandbox that the process belongs to; absent if it belongs to none.
+    /// The sandbox that the actor belongs to; absent if it belongs to none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<ProcessSandbox>,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
-    /// The supervisor of the process.
+    /// The supervisor of the actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub supervisor: Option<String>,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
 }
 
-/// The counters of an instrumented process.
+/// The counters of an instrumented actor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessCounters {
     /// Time since the start, in ms.
@@ -852,56 +855,56 @@ pub struct ProcessCounters {
     /// one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub handler_times: Option<HandlerTimes>,
-    /// The handler or other callback that is running; absent if the process is idle.
+    /// The handler or other callback that is running; absent if the actor is idle.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub handling: Option<Handling>,
     /// Number of waiting messages; known if the message type derives `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailbox_depth: Option<u64>,
-    /// Minimum time for which one message has followed the other without a break, in ms; absent if
-    /// the process is idle.
+    /// Minimum time for which the actor has handled messages without a break, in ms; absent if the
+    /// actor is idle.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_idle_ms: Option<u64>,
     /// Minimum time for which the oldest message has waited, in ms; absent if no message waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub oldest_message_age_ms: Option<u64>,
-    /// Remaining time of the pause, in ms; absent if the process is not paused.
+    /// Remaining time of the pause, in ms; absent if the actor is not paused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paused_for_ms: Option<u64>,
-    /// Messages per second, and the share of time that the process was busy.
+    /// Messages per second, and the share of time that the actor was busy.
     pub rates: Rates,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one; 0 if this process did not replace a failed one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor; 0
+    /// if this actor did not replace a failed one.
     pub restarts: u32,
-    /// Number of messages sent to the process; known if the message type derives `ArsenalMessage`.
+    /// Number of messages sent to the actor; known if the message type derives `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sent: Option<u64>,
     /// Time of the start (RFC 3339).
     pub started_at: String,
-    /// Time for which its last message had waited, in ms, accurate to 0.2 s; 0 if the process is
+    /// Time for which its last message had waited, in ms, accurate to 0.2 s; 0 if the actor is
     /// idle. Known if the program measures waiting times.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub waited_ms: Option<u64>,
 }
 
-/// The numbers of processes on a node.
+/// The numbers of actors on a node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessCounts {
-    /// The same for each type in `by_type` whose processes used any thread time.
+    /// The busy share of each type in `by_type` whose actors used any thread time.
     #[serde(default, skip_serializing_if = "is_default")]
     pub busy_by_type: BTreeMap<String, f64>,
-    /// The thread time that instrumented processes used between the last two measurements, divided
-    /// by wall time: 1 is one thread all the time. Absent before the second measurement.
+    /// The thread time that instrumented actors used between the last two measurements, divided by
+    /// wall time: 1 means that one thread was always busy. Absent before the second measurement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub busy_share: Option<f64>,
-    /// Number of processes of each type, if the type is known. At most 50 types.
+    /// Number of actors of each type, if the type is known. At most 50 types.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_type: Option<BTreeMap<String, u64>>,
-    /// Number of Arsenal's internal processes: they carry frames between nodes, or supervise other
-    /// processes.
+    /// Number of Arsenal's internal actors, which carry messages between nodes or supervise other
+    /// actors.
     #[serde(default)]
     pub internal: u64,
-    /// Number of Arsenal's internal processes of each type that `by_type` counts.
+    /// Number of Arsenal's internal actors of each type that `by_type` counts.
     #[serde(default, skip_serializing_if = "is_default")]
     pub internal_by_type: BTreeMap<String, u64>,
     /// Number of actors that were started through Arsenal.
@@ -910,14 +913,14 @@ pub struct ProcessCounts {
     pub total: u64,
 }
 
-/// The kind of a process.
+/// The kind of an actor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProcessKind {
-    /// A process without children.
+    /// An actor without children.
     Worker,
-    /// A process with children.
+    /// An actor with children.
     Supervisor,
-    /// A process that belongs to Arsenal or `ractor_cluster`.
+    /// An actor that belongs to Arsenal or `ractor_cluster`.
     Internal,
     /// A value that this version of the client does not know.
     Other(String),
@@ -927,7 +930,7 @@ texts! {
     ProcessKind { Worker = "worker", Supervisor = "supervisor", Internal = "internal", }
 }
 
-/// One page of processes, with totals over all pages.
+/// One page of actors, with totals over all pages.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessPage {
     /// The rows.
@@ -935,9 +938,9 @@ pub struct ProcessPage {
     /// The start of the next page: send this value as `cursor`. Absent on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_cursor: Option<String>,
-    /// Number of processes that match the filters, on all nodes that answered and on all pages.
-    /// Includes processes without the number that the list is sorted by. Absent if an older node
-    /// does not report it.
+    /// Number of actors that match the filters, on all nodes that answered and on all pages.
+    /// Includes actors that have no value for the sort metric. Absent if an older node does not
+    /// report it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub total: Option<u64>,
     /// The total by health status.
@@ -945,17 +948,17 @@ pub struct ProcessPage {
     pub totals_by_health: Option<HealthTotals>,
 }
 
-/// The sandbox that a process belongs to.
+/// The sandbox that an actor belongs to.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ProcessSandbox {
     /// The id of the sandbox.
     pub id: String,
-    /// The name of the sandbox, for people; absent if an older node owns it.
+    /// The name of the sandbox; absent if a node of an older release owns the sandbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
-/// The lifecycle status of a process.
+/// The lifecycle status of an actor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProcessStatus {
     /// `unstarted`
@@ -1007,7 +1010,7 @@ texts! {
 /// The description of a profile.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProfileSummary {
-    /// The length of the time that the profile covers.
+    /// The length of the time that the profile covers, in ms.
     pub duration_ms: u64,
     /// The nodes whose stacks are missing.
     pub failures: Vec<crate::NodeFailure>,
@@ -1037,8 +1040,8 @@ pub struct ProfileSummary {
     pub type_: Option<String>,
 }
 
-/// The quorum verdict and the voters that it is based on. Problems of a cluster contain it as
-/// `cluster`.
+/// The quorum verdict and the voters that it is based on. Errors that the quorum causes contain
+/// it in the member `cluster`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Quorum {
     /// All voters.
@@ -1070,18 +1073,18 @@ texts! {
     Ran { Yes = "yes", No = "no", Unknown = "unknown", }
 }
 
-/// The number that determines the position of a process in a sorted list.
+/// The value that determines the position of an actor in a sorted list.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Rank {
-    /// The kind of number that the list is sorted by.
+    /// The metric by which the list is sorted.
     pub by: SortKey,
-    /// The unit of the number.
+    /// The unit of the value.
     pub unit: RankUnit,
-    /// The number of this process; its change if `window_ms` was given.
+    /// The value of the metric for this actor, or its change if `window_ms` was given.
     pub value: i64,
 }
 
-/// The unit of a number that processes are ranked by.
+/// The unit of a metric by which actors are sorted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RankUnit {
     /// A count.
@@ -1101,14 +1104,13 @@ texts! {
 /// Rates over a period of time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Rates {
-    /// Share of the time for which the process kept a thread busy, 0 to 1.
+    /// Share of the time for which the actor kept a thread busy, 0 to 1.
     pub busy_share: f64,
     /// Handled messages, per second.
     pub handled_per_s: f64,
-    /// Length of the period, in ms: the requested window, or else the life of the process.
+    /// Length of the period, in ms: the requested window, or else the life of the actor.
     pub over_ms: u64,
-    /// Messages sent to the process, per second; known if the message type derives
-    /// `ArsenalMessage`.
+    /// Messages sent to the actor, per second; known if the message type derives `ArsenalMessage`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sent_per_s: Option<f64>,
 }
@@ -1131,21 +1133,21 @@ pub struct Resources {
     /// Load average of the machine over one minute.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub load_one_minute: Option<f64>,
-    /// Resident memory of the process in bytes.
+    /// Resident memory of the node's process in bytes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub memory_bytes: Option<u64>,
 }
 
-/// The processes that start again if a process fails.
+/// The actors that restart if one actor fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RestartStrategy {
-    /// No process.
+    /// No actor restarts.
     Never,
-    /// The failed process.
+    /// Only the failed actor restarts.
     OneForOne,
-    /// All processes. In a sandbox, all processes on the same node.
+    /// All actors restart. In a sandbox, these are all actors on the same node.
     OneForAll,
-    /// The failed process and those after it. In a sandbox, these are the processes that were
+    /// The failed actor and those after it restart. In a sandbox, these are the actors that were
     /// started later on the same node.
     RestForOne,
     /// A value that this version of the client does not know.
@@ -1177,7 +1179,7 @@ texts! {
 pub struct SamplingRate {
     /// Time between two samples, in ms.
     pub every_ms: u32,
-    /// The reason.
+    /// The reason for this rate.
     pub reason: SamplingReason,
 }
 
@@ -1198,16 +1200,16 @@ texts! {
     SamplingReason { Watched = "watched", Trouble = "trouble", Calm = "calm", }
 }
 
-/// The reason why a session is over on a node.
+/// The reason why a trace has ended on a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SessionEnd {
-    /// The duration of the session was over.
+    /// The trace reached its duration.
     Time,
-    /// The session had reached its maximum number of events.
+    /// The trace reached its maximum number of events.
     Events,
-    /// The session was ended on request.
+    /// The trace was stopped on request.
     Request,
-    /// The only process that the session traced has ended.
+    /// The only traced actor has ended.
     ProcessEnded,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1218,7 +1220,7 @@ texts! {
     "process_ended", }
 }
 
-/// The number that a list of processes is sorted by.
+/// The metric by which a list of actors is sorted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SortKey {
     /// Number of waiting messages.
@@ -1227,19 +1229,19 @@ pub enum SortKey {
     OldestMessageAge,
     /// Running time of the current handler, in ms.
     HandlingTime,
-    /// Number of messages sent to the process.
+    /// Number of messages sent to the actor.
     Sent,
     /// Number of handled messages.
     Handled,
-    /// Time for which the process kept a thread busy, in microseconds.
+    /// Time for which the actor kept a thread busy, in microseconds.
     Busy,
     /// The 99th percentile of the durations of its handlers, in microseconds.
     HandlerP99,
     /// Duration of its longest handler, in microseconds.
     HandlerMax,
-    /// Number of processes of this type under the same supervisor that replaced a failed one.
+    /// Number of restarts of this type under the same supervisor.
     Restarts,
-    /// Time since the process started, in ms.
+    /// Time since the actor started, in ms.
     Age,
     /// Number of children.
     Children,
@@ -1294,9 +1296,9 @@ texts! {
 /// A kind of event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TraceKind {
-    /// A message was sent to or by a traced process.
+    /// A message was sent to or by a traced actor.
     Sent,
-    /// A process took the message from its mailbox.
+    /// An actor took the message from its mailbox.
     Received,
     /// The handler of the message ended.
     Handled,
@@ -1304,9 +1306,9 @@ pub enum TraceKind {
     Replied,
     /// The handler of the message failed, panicked or was killed.
     Failed,
-    /// A process began to start. Its type is traced, or a traced handler spawned the process.
+    /// An actor began to start. Its type is traced, or a traced handler spawned the actor.
     Spawned,
-    /// A traced process ended. There is no such event for a process that is only followed.
+    /// A traced actor ended. There is no such event for an actor that is only followed.
     Stopped,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1320,31 +1322,31 @@ texts! {
 /// A tracing session, with the nodes on which the request failed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TraceOnNodes {
-    /// The nodes on which the session did not start, or could not be ended.
+    /// The nodes on which the session did not start, or could not be stopped.
     pub failures: Vec<crate::NodeFailure>,
     /// The session.
     pub session: TraceSession,
 }
 
-/// A session on all nodes.
+/// A trace on all nodes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TraceSession {
-    /// Time in ms after which the session ends on each node.
+    /// Time after which the trace ends on each node, in ms.
     pub duration_ms: u32,
     /// Number of events on all nodes that answered.
     pub events: u64,
-    /// The session.
+    /// The id of the trace.
     pub id: String,
-    /// True if the session still runs on any node.
+    /// True if the trace still runs on any node.
     pub is_running: bool,
-    /// Number of events after which the session ends on a node.
+    /// Number of events after which the trace ends on a node.
     pub max_events: u32,
     /// Names of the messages that are traced; empty for all messages.
     #[serde(default, skip_serializing_if = "is_default")]
     pub messages: Vec<String>,
-    /// State of the session on each node.
+    /// State of the trace on each node.
     pub nodes: BTreeMap<String, NodeSession>,
-    /// The processes whose messages are traced.
+    /// The actors whose messages are traced.
     pub on: Traced,
     /// True if events show the content of messages whose type allows that.
     pub payloads: bool,
@@ -1352,7 +1354,7 @@ pub struct TraceSession {
     pub sampling: f64,
 }
 
-/// The processes whose messages a session traces.
+/// The actors whose messages are traced.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Traced {
     /// The process.
@@ -1364,31 +1366,31 @@ pub struct Traced {
     pub type_: Option<String>,
 }
 
-/// One process whose messages are traced.
+/// One actor whose messages are traced.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TracedProcess {
-    /// True if everything that its messages lead to is traced, too, on all nodes.
+    /// True if all messages that the actor's messages cause are traced too, on all nodes.
     pub follow: bool,
-    /// The process.
+    /// The id of the actor.
     pub pid: String,
 }
 
 /// The quorum verdict: the side of a network partition that a node is on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// The node is alone by configuration: everything is allowed.
+    /// The node is configured to run alone, so it needs no quorum.
     Solo,
-    /// No quorum has been seen since the start.
+    /// The node has not reached a majority of the voters since it started.
     Forming,
     /// All voters answer.
     Whole,
-    /// More than half of the voters answer, for long enough.
+    /// More than half of the voters answer, and have done so for long enough.
     Majority,
     /// At most half of the voters answer.
     Minority,
     /// More than half of the voters answer, but not yet for long enough.
     Unstable,
-    /// Two authorities were seen.
+    /// Two groups of nodes, with different voter lists, claim to decide for the cluster.
     SplitBrain,
     /// A value that this version of the client does not know.
     Other(String),
@@ -1431,7 +1433,7 @@ pub struct VoterList {
 /// One thing that a handler or an operation waits for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Wait {
-    /// The process that is to reply, if it is known.
+    /// The actor whose reply is awaited, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub callee: Option<String>,
     /// The functions of the program, from the waiting function up to the handler; then the
@@ -1441,7 +1443,7 @@ pub struct Wait {
     pub handler: String,
     /// The kind of thing that the handler waits for.
     pub kind: WaitKind,
-    /// The process; absent for an operation.
+    /// The id of the actor; absent for an operation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
 }
@@ -1479,8 +1481,8 @@ texts! {
     Computing = "computing", Unknown = "unknown", }
 }
 
-/// The place at which a handler or an operation waits, through all actors whose replies it
-/// waits for.
+/// The place at which a handler or an operation waits, followed through all actors whose
+/// replies it waits for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct WaitStack {
     /// The information that the stack lacks, and how to get it.
@@ -1489,6 +1491,6 @@ pub struct WaitStack {
     /// The waits in one sentence, without its subject; empty if none is known.
     pub summary: String,
     /// The waits of the handler, then those of the actor whose reply it waits for, and so on. A
-    /// handler has several in a `select!` or under a time limit.
+    /// handler has several waits in a `select!` or under a time limit.
     pub waits: Vec<Wait>,
 }

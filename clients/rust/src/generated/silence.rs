@@ -5,9 +5,9 @@ use super::*;
 impl Client {
     /// Silences alerts for a while, for example during a planned restart.
     ///
-    /// They are still listed, but nobody is notified of them. Without `alert`, `code` and `node`,
-    /// all alerts are silenced; for that, a named token needs the role `admin` or the scope
-    /// `silence.all`.
+    /// Silenced alerts are still listed, but no notifications are sent about them. Without `alert`,
+    /// `code` and `node`, all alerts are silenced; for that, a named token needs the role `admin`
+    /// or the scope `silence.all`.
     ///
     /// `POST /api/v1/health/silences`
     #[inline]
@@ -45,40 +45,40 @@ pub struct SilenceCreateBody {
     /// Only the alert with this id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alert: Option<String>,
-    /// Only alerts of this kind.
+    /// Only alerts with this finding code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<FindingCode>,
-    /// The time until it ends, in minutes; at most 30 days.
+    /// Time until the silence ends (at most 30 days), in minutes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub minutes: Option<u32>,
     /// Only alerts that concern this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// The reason, for others.
+    /// The reason for the silence, which others see with it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
 }
 
-/// Alerts that nobody is to be notified of for a while. The voters keep it as JSON.
+/// A silence, which suppresses the notifications of matching alerts for a while.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Silence {
-    /// Only this alert.
+    /// Silences only the alert with this id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alert: Option<String>,
-    /// The caller.
+    /// The caller who created the silence.
     pub by: String,
-    /// Only alerts of this kind.
+    /// Silences only alerts with this finding code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<FindingCode>,
-    /// Identifier.
+    /// The id of the silence.
     #[serde(default)]
     pub id: String,
-    /// Only alerts that concern this node.
+    /// Silences only alerts that affect this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// The reason, for others.
+    /// The reason for the silence, for other operators.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// The time at which it ends, in ms since 1970.
+    /// The time at which the silence ends, in ms since 1970.
     pub until_ms: i64,
 }

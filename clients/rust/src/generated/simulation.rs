@@ -7,8 +7,8 @@ impl Client {
     ///
     /// Its nodes `a`, `b`, `c`, … run in this process on virtual time, and have the operations of
     /// this program. Requests still go to the real cluster. To address the simulated one, use the
-    /// header `Arsenal-Mode: simulated` or `POST /api/v1/cluster/mode`. A node has at most one
-    /// simulated cluster.
+    /// header `Arsenal-Mode: simulated` or `cluster.set_mode`. A node has at most one simulated
+    /// cluster.
     ///
     /// `POST /api/v1/simulation`
     #[inline]
@@ -19,11 +19,11 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/simulation").json_of(body))
     }
 
-    /// Cuts links between simulated nodes, without notifying them.
+    /// Injects a network partition between simulated nodes.
     ///
-    /// With `groups`, the groups do not reach each other, a node without a group is isolated, and
-    /// earlier cuts are replaced. With `from` and `to`, one direction is cut in addition to earlier
-    /// cuts.
+    /// The links are cut without notifying the nodes. With `groups`, the groups do not reach each
+    /// other, a node without a group is isolated, and earlier cuts are replaced. With `from` and
+    /// `to`, one direction is cut in addition to earlier cuts.
     ///
     /// `POST /api/v1/simulation/partitions`
     #[inline]
@@ -37,9 +37,9 @@ impl Client {
         )
     }
 
-    /// Ends the simulated cluster and all its processes.
+    /// Deletes the simulated cluster with all its actors.
     ///
-    /// Requests then go to the real cluster. The response lists what was ended.
+    /// Requests then go to the real cluster. The response lists what was deleted.
     ///
     /// `DELETE /api/v1/simulation`
     #[inline]
@@ -47,7 +47,7 @@ impl Client {
         Call::json(self, Request::new(Method::DELETE, "/api/v1/simulation"))
     }
 
-    /// Ends a simulated node as `kill -9` does, even if it is frozen.
+    /// Kills a simulated node as `kill -9` does, even if it is frozen.
     ///
     /// The other nodes see its connections close. Failing a failed node changes nothing.
     ///
@@ -76,9 +76,9 @@ impl Client {
         )
     }
 
-    /// Restores all links between simulated nodes that are cut.
+    /// Ends all partitions of the simulated cluster.
     ///
-    /// Delay, loss and other settings of the links stay.
+    /// Every cut link works again. Delay, loss and the other settings of the links do not change.
     ///
     /// `DELETE /api/v1/simulation/partitions`
     #[inline]
@@ -86,7 +86,7 @@ impl Client {
         Call::json(self, Request::new(Method::DELETE, "/api/v1/simulation/partitions"))
     }
 
-    /// Shows the nodes, clock and broken links of the simulated cluster, if there is one.
+    /// Shows the nodes, clock and faulty links of the simulated cluster.
     ///
     /// `GET /api/v1/simulation`
     #[inline]
@@ -107,8 +107,8 @@ impl Client {
 
     /// Restarts a failed simulated node, with a new generation.
     ///
-    /// Its memory is lost, as after any restart. A running node is not changed. To continue a
-    /// frozen node, use `simulation.thaw_node`.
+    /// Its memory is lost, as after any restart. A running node is not changed. To resume a frozen
+    /// node, use `simulation.thaw_node`.
     ///
     /// `POST /api/v1/simulation/nodes/{node}/recover`
     #[inline]
@@ -128,7 +128,7 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/simulation/clock/resume"))
     }
 
-    /// Sets delay, loss, duplication and reordering of links between simulated nodes.
+    /// Sets the delay, loss, duplication and reordering of simulated links.
     ///
     /// Absent values are reset to their defaults, so a request without values resets all links.
     /// Links that are cut stay cut.
@@ -162,10 +162,10 @@ impl Client {
         )
     }
 
-    /// Advances the paused clock of the simulated cluster, as fast as possible.
+    /// Advances the paused clock of the simulated cluster.
     ///
-    /// The response comes when the time has passed. The step completes even if the client
-    /// disconnects.
+    /// The virtual time passes as fast as possible. The response comes when the time has passed.
+    /// The step completes even if the client disconnects.
     ///
     /// `POST /api/v1/simulation/clock/step`
     #[inline]
@@ -179,7 +179,7 @@ impl Client {
         )
     }
 
-    /// Continues a frozen simulated node, as `kill -CONT` does.
+    /// Resumes a frozen simulated node, as `kill -CONT` does.
     ///
     /// Its clock jumps first, then the node reads the data that has arrived. A running node is not
     /// changed. To restart a failed node, use `simulation.recover_node`.
@@ -226,20 +226,20 @@ pub struct SimulationSetLinksBody {
     /// The two ends of the link, which changes in both directions; all links if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub between: Option<Vec<String>>,
-    /// Minimum delay in ms; 2 by default.
+    /// Minimum delay (by default 2 ms), in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delay_ms: Option<u32>,
     /// The fraction of datagrams that arrive twice.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duplication: Option<f64>,
-    /// Maximum additional delay in ms; 6 by default.
+    /// Maximum random delay on top of the minimum (by default 6 ms), in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub jitter_ms: Option<u32>,
     /// The fraction of datagrams that are lost. On connections, the same fraction of the data
     /// arrives 200 ms late.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub loss: Option<f64>,
-    /// The fraction of datagrams that later ones overtake.
+    /// The fraction of datagrams that are overtaken by later datagrams.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reordering: Option<f64>,
 }
@@ -268,7 +268,7 @@ pub struct ClockStatus {
     pub given_up_ms: u64,
     /// True if the clock is paused.
     pub paused: bool,
-    /// The time that the clocks of its nodes show (RFC 3339).
+    /// The time that the clocks of the simulated nodes show (RFC 3339).
     pub shows: String,
     /// The requested speed, in virtual seconds per second.
     pub speed: f64,
@@ -284,9 +284,9 @@ pub struct ClockStatus {
 pub struct EndedSimulation {
     /// Number of nodes, including failed ones.
     pub node_count: u64,
-    /// The seed that determined all randomness of its links.
+    /// The seed that determined all randomness of the simulated links.
     pub seed: u64,
-    /// Its lifetime in virtual milliseconds.
+    /// The lifetime of the simulated cluster in virtual milliseconds.
     pub virtual_ms: u64,
 }
 
@@ -368,17 +368,18 @@ pub struct SimulationReport {
 /// The state of a simulated cluster at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SimulationStatus {
-    /// Its age in milliseconds of the wall clock.
+    /// The age of the simulated cluster in milliseconds of the wall clock.
     pub age_ms: u64,
-    /// Its clock.
+    /// The simulated clock.
     pub clock: ClockStatus,
     /// The links that are cut or have unusual conditions, one direction each.
     pub links: Vec<LinkStatus>,
-    /// The time at which it was created, by the clock of the real node (RFC 3339).
+    /// The time at which the simulated cluster was created, by the clock of the real node (RFC
+    /// 3339).
     pub made_at: String,
-    /// Its nodes, all of them voters.
+    /// The simulated nodes, all of which are voters.
     pub nodes: Vec<SimulatedNode>,
-    /// The seed that determines all randomness of its links.
+    /// The seed that determines all randomness of the simulated links.
     pub seed: u64,
 }
 

@@ -3,11 +3,11 @@
 use super::*;
 
 impl Client {
-    /// Returns everything that the voters keep for the cluster: children, sandboxes and settings.
+    /// Creates a backup of the cluster's children, sandboxes and settings.
     ///
-    /// The records are those of one revision, with every change that was acknowledged before the
-    /// request. That needs a majority of the voters. `supervisor.restore` takes the response as it
-    /// is, also on another cluster.
+    /// The backup has all records that the voters keep, at one revision, with every change that was
+    /// acknowledged before the request. It needs a majority of the voters. `supervisor.restore`
+    /// accepts the response unchanged, on this or another cluster.
     ///
     /// `GET /api/v1/supervisor/backup`
     #[inline]
@@ -17,7 +17,7 @@ impl Client {
 
     /// Deletes a group of children.
     ///
-    /// The children keep running, and from now on each restarts alone.
+    /// The children keep running, and each of them then restarts on its own.
     ///
     /// `DELETE /api/v1/supervisor/groups/{name}`
     #[inline]
@@ -29,10 +29,10 @@ impl Client {
         )
     }
 
-    /// Removes an invalid record of the voters, which the operation for its kind may be unable to
-    /// name or to read.
+    /// Deletes an invalid record that the voters keep.
     ///
-    /// Valid records are refused. The response shows the record as it was.
+    /// Use this operation if the usual operation for that kind of record cannot name or read the
+    /// record. Valid records are refused. The response shows the record as it was.
     ///
     /// `DELETE /api/v1/supervisor/records`
     #[inline]
@@ -46,10 +46,10 @@ impl Client {
         )
     }
 
-    /// Moves all children away from a node, and lets none run there until it is undrained.
+    /// Moves all children off a node, which stays in the cluster.
     ///
-    /// The node stays in the cluster. To end it, use `node.drain`, which also moves its children
-    /// first.
+    /// No child runs on the node until `supervisor.undrain`. To make a node leave the cluster, use
+    /// `node.drain`, which also moves its children first.
     ///
     /// `POST /api/v1/supervisor/nodes/{node}/drain`
     #[inline]
@@ -74,10 +74,10 @@ impl Client {
 
     /// Lists all supervisors.
     ///
-    /// The rows have the same format as in `/api/v1/cluster/processes`. Sort by `children` to see
-    /// the largest supervisors, by `children_failed` to see those with the most failures below
-    /// them, and by `restarts` to see those that restart most often themselves. To see the tree
-    /// below a supervisor, use `/api/v1/cluster/supervision-trees?root=…`.
+    /// The rows have the same format as in `process.list`. Sort by `children` to see the largest
+    /// supervisors, by `children_failed` to see those with the most failures below them, and by
+    /// `restarts` to see those that restart most often themselves. To see the tree below a
+    /// supervisor, use `supervisor.trees` with `root`.
     ///
     /// `GET /api/v1/supervisors`
     #[inline]
@@ -88,7 +88,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/supervisors").query_of(query))
     }
 
-    /// Lists the children that the cluster runs, and how they do.
+    /// Lists the children of the cluster, with their state.
     ///
     /// `why_not_running` says why a child does not run. Every node knows all children, so no other
     /// node is asked.
@@ -112,9 +112,9 @@ impl Client {
 
     /// Moves a child to another node, with its state.
     ///
-    /// The state travels if its type derives `ArsenalState` and the blueprint reads it. Messages
-    /// that arrive meanwhile are passed on. The child stays on the node for as long as that can run
-    /// it.
+    /// The child keeps its state if the state's type derives `ArsenalState` and the blueprint reads
+    /// it. Messages that arrive meanwhile are forwarded. The child stays on the new node for as
+    /// long as that node can run it.
     ///
     /// `POST /api/v1/supervisor/children/{name}/move`
     #[inline]
@@ -131,7 +131,7 @@ impl Client {
         )
     }
 
-    /// Stops all moves of children that are not necessary.
+    /// Pauses all optional moves of children between nodes.
     ///
     /// Children of a lost or drained node still move.
     ///
@@ -141,9 +141,10 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/supervisor/pause"))
     }
 
-    /// Moves each child to the node that its placement prefers, a few at a time.
+    /// Moves each child to the node that its placement prefers.
     ///
-    /// The response lists the moves. `supervisor.what_if` shows them without moving anything.
+    /// The children move a few at a time. The response lists the moves. `supervisor.what_if` shows
+    /// them without moving anything.
     ///
     /// `POST /api/v1/supervisor/rebalance`
     #[inline]
@@ -151,7 +152,9 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/supervisor/rebalance"))
     }
 
-    /// Restarts the process of a child, also if the child was given up after too many restarts.
+    /// Restarts the actor of a child.
+    ///
+    /// This also starts a child that the cluster has given up on after too many restarts.
     ///
     /// `POST /api/v1/supervisor/children/{name}/restart`
     #[inline]
@@ -163,11 +166,11 @@ impl Client {
         )
     }
 
-    /// Writes the children, sandboxes and settings of a backup.
+    /// Restores the children, sandboxes and settings from a backup.
     ///
-    /// If any record is invalid, nothing is written; a dry run checks them, too. Records that exist
-    /// stay as they are, unless `replace` is set, so a request can be repeated. A large backup can
-    /// be sent in parts, in the order of its records.
+    /// If any record is invalid, nothing is written; a dry run checks the records, too. Records
+    /// that exist stay as they are, unless `replace` is set, so a request can be repeated. A large
+    /// backup can be sent in parts, in the order of its records.
     ///
     /// `POST /api/v1/supervisor/restore`
     #[inline]
@@ -178,7 +181,7 @@ impl Client {
         )
     }
 
-    /// Allows children to move between nodes again.
+    /// Resumes the moves of children after `supervisor.pause`.
     ///
     /// `POST /api/v1/supervisor/resume`
     #[inline]
@@ -192,7 +195,7 @@ impl Client {
         )
     }
 
-    /// Returns a backup from the copy of this node, which may be out of date.
+    /// Creates a backup from this node's copy, which may be out of date.
     ///
     /// Unlike `supervisor.backup`, it works without a majority of the voters. `supervisor.show` has
     /// the revision of the copy.
@@ -203,10 +206,11 @@ impl Client {
         Call::json(self, Request::get("/api/v1/supervisor/salvage"))
     }
 
-    /// Lets children restart together, on whichever nodes they run.
+    /// Creates or replaces a group of children that restart together.
     ///
-    /// When a child that has failed or was lost with its node runs again, the strategy says which
-    /// other children restart. A move or a requested restart of a child restarts no other child.
+    /// The children may run on different nodes. When a child that has failed or was lost with its
+    /// node runs again, the strategy says which other children restart. A move or a requested
+    /// restart of a child restarts no other child.
     ///
     /// `PUT /api/v1/supervisor/groups/{name}`
     #[inline]
@@ -223,8 +227,10 @@ impl Client {
         )
     }
 
-    /// Shows the supervisor of the cluster: how many children should run, how many do, and how they
-    /// move.
+    /// Shows the state of the cluster's supervisor.
+    ///
+    /// The response says how many children should run, how many do, and how children move between
+    /// nodes.
     ///
     /// `GET /api/v1/supervisor`
     #[inline]
@@ -232,12 +238,12 @@ impl Client {
         Call::json(self, Request::get("/api/v1/supervisor"))
     }
 
-    /// Starts a child that the cluster keeps running: if its node is lost, another one takes over.
+    /// Starts a child: an actor that the cluster keeps running.
     ///
-    /// The response says on which node it runs. Without a majority of the voters, only `eventual`
-    /// children can be started: the node stores such a child, answers with `is_unconfirmed`, and
-    /// hands it to the voters later. A child outlives a restart of all nodes if they have data
-    /// folders.
+    /// If the child's node is lost, another node takes over. The response says on which node the
+    /// child runs. Without a majority of the voters, only `eventual` children can be started: the
+    /// node stores such a child, answers with `is_unconfirmed`, and hands it to the voters later. A
+    /// child survives a restart of all nodes if they have data directories.
     ///
     /// `POST /api/v1/supervisor/children`
     #[inline]
@@ -251,9 +257,7 @@ impl Client {
         )
     }
 
-    /// Removes a child from the cluster.
-    ///
-    /// Its process is stopped, wherever it runs.
+    /// Deletes a child of the cluster, and stops its actor.
     ///
     /// The response shows the child as it was.
     ///
@@ -267,13 +271,13 @@ impl Client {
         )
     }
 
-    /// Shows all supervision trees, with the paths to failures.
+    /// Shows all supervision trees, and marks the failing branches.
     ///
-    /// `failing` marks an unhealthy process and all its supervisors, even if the unhealthy process
+    /// `failing` marks an unhealthy actor and all its supervisors, even if the unhealthy actor
     /// itself is not shown. `failing=true` shows only those paths, and `health` describes the
-    /// problem. If there are many processes, the upper levels are shown. `omitted` counts the
-    /// processes that are deeper than `depth`, exceed `limit`, or do not fit into one response (0.7
-    /// MB per node). To see lower levels, use `root`.
+    /// problem. If there are many actors, the upper levels are shown. `omitted` counts the actors
+    /// that are deeper than `depth`, exceed `limit`, or do not fit into one response (0.7 MB per
+    /// node). To see lower levels, use `root`.
     ///
     /// `GET /api/v1/cluster/supervision-trees`
     #[inline]
@@ -289,7 +293,7 @@ impl Client {
 
     /// Lets a drained node run children again.
     ///
-    /// Children that left it come back with `supervisor.rebalance`.
+    /// `supervisor.rebalance` moves the node's former children back.
     ///
     /// `POST /api/v1/supervisor/nodes/{node}/undrain`
     #[inline]
@@ -301,10 +305,10 @@ impl Client {
         )
     }
 
-    /// Shows which children would move if nodes stopped, or if all children were rebalanced.
+    /// Shows which children would move if nodes stop, or on a rebalance.
     ///
-    /// Nothing changes. `obstacle` says if a state is too large to move; entities are listed only
-    /// then.
+    /// Nothing changes. `obstacle` reports a state that is too large to move. Entities are listed
+    /// only if they have an obstacle.
     ///
     /// `GET /api/v1/supervisor/what-if`
     #[inline]
@@ -344,10 +348,10 @@ pub struct SupervisorListQuery {
     /// Only supervisors with this lifecycle status.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<ProcessStatus>,
-    /// Includes the internal processes of Arsenal and of ractor_cluster.
+    /// Includes the internal actors of Arsenal and of ractor_cluster.
     #[serde(default, skip_serializing_if = "is_default")]
     pub include_internal: bool,
-    /// The metric to sort by. Without it, rows are in the order of nodes and starts.
+    /// The metric to sort by. Without it, rows are sorted by node and start time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sort: Option<SortKey>,
     /// The sort order.
@@ -387,8 +391,8 @@ pub struct SupervisorListChildrenQuery {
 /// The body of [`Client::supervisor_move_child`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SupervisorMoveChildBody {
-    /// The node to run it on. If absent, the child stays where it is, and no longer returns to the
-    /// node it was moved to.
+    /// The node to which the child moves. If absent, the child stays where it is, and loses its tie
+    /// to the node of an earlier move.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
 }
@@ -406,7 +410,7 @@ pub struct SupervisorRestoreBody {
 /// The body of [`Client::supervisor_resume`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SupervisorResumeBody {
-    /// Lets children move to nodes that join, as far as their placement prefers them. Unchanged if
+    /// Lets children move to nodes that join, if their placement prefers those nodes. Unchanged if
     /// absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_join: Option<bool>,
@@ -429,20 +433,20 @@ pub struct SupervisorStartChildBody {
     pub arguments: BTreeMap<String, Value>,
     /// The name of the blueprint.
     pub blueprint: String,
-    /// How many processes may run during a network partition: one on each side, or one at any
-    /// moment.
+    /// The behaviour during a network partition: an `eventual` child may run once on each side, and
+    /// a `strict` child never runs twice.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub class: Option<ChildClass>,
     /// The labels that the child's node must have. The label `zone` is the zone of a node.
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
-    /// Number of restarts within `max_seconds` after which the child is given up.
+    /// Maximum number of restarts within the restart window. After that, the child stays stopped.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_restarts: Option<u32>,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_seconds: Option<u32>,
-    /// The name of the child and of its process; a new one if absent.
+    /// The name of the child and of its actor; generated if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The nodes that the child may run on; all nodes if absent.
@@ -451,10 +455,10 @@ pub struct SupervisorStartChildBody {
     /// The rule that chooses the child's node: `uniform`, `least_loaded`, or a rule of the program.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub placement: Option<String>,
-    /// When the child is started again.
+    /// The cases in which the child is restarted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub restart: Option<RestartPolicy>,
-    /// Time in ms for the child's process to stop before it is killed.
+    /// The time that the child's actor gets to stop before it is killed, in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shutdown_ms: Option<u32>,
 }
@@ -468,11 +472,11 @@ pub struct SupervisorTreesQuery {
     /// Number of levels to show. The maximum is 60, because JSON parsers limit nesting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub depth: Option<u32>,
-    /// Maximum number of processes per node.
+    /// Maximum number of actors per node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
-    /// Only paths to processes with a matching name in Arsenal or in ractor: a substring, or the
-    /// whole name with `*` as wildcard.
+    /// Only paths to actors with a matching name in Arsenal or in ractor: a substring, or the whole
+    /// name with `*` as wildcard.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// Only paths to actors of a matching type: a substring, or the whole name with `*` as
@@ -480,11 +484,11 @@ pub struct SupervisorTreesQuery {
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
-    /// Only paths to unhealthy processes.
+    /// Only paths to unhealthy actors.
     #[serde(default, skip_serializing_if = "is_default")]
     pub failing: bool,
-    /// Only the tree below this process, given by id, name or `name@node`. Nodes without this
-    /// process return no trees.
+    /// Only the tree below this actor, given by id, name or `name@node`. Nodes without this actor
+    /// return no trees.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub root: Option<String>,
 }
@@ -492,7 +496,8 @@ pub struct SupervisorTreesQuery {
 /// The query of [`Client::supervisor_what_if`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SupervisorWhatIfQuery {
-    /// The nodes that would stop. Without any, the moves of `supervisor.rebalance`.
+    /// The nodes that would stop. If none is given, the response shows the moves that
+    /// `supervisor.rebalance` would make.
     #[serde(default, skip_serializing_if = "is_default")]
     pub without: Vec<String>,
 }
@@ -515,12 +520,13 @@ pub struct BackupRecord {
     pub value: Value,
 }
 
-/// How many processes of a child may run during a network partition.
+/// The class of a child, which says whether it may run on both sides of a network partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChildClass {
-    /// One on each side. Afterwards the older one goes on, and the other one ends.
+    /// The child may run once on each side. After the partition, the older actor continues, and the
+    /// other one ends.
     Eventual,
-    /// One at any moment. It runs only on the side with the majority of the voters.
+    /// The child never runs twice. It runs only on the side with the majority of the voters.
     Strict,
     /// A value that this version of the client does not know.
     Other(String),
@@ -530,13 +536,13 @@ texts! {
     ChildClass { Eventual = "eventual", Strict = "strict", }
 }
 
-/// What the responsible node tells of a child.
+/// The state of a child, as its responsible node reports it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ChildReport {
-    /// The last error of its process.
+    /// The last error of the child's actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_error: Option<String>,
-    /// The process, while it runs.
+    /// The id of the child's actor, while it runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
     /// Number of restarts on this node.
@@ -551,27 +557,27 @@ pub struct ChildReport {
     pub state: ChildState,
 }
 
-/// A child: how it should run, and how it does.
+/// A child, with its desired and its actual state.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ChildRow {
-    /// How it should run.
+    /// The definition of the child: how it should run.
     pub desired: DesiredChild,
-    /// The node that should run it by its placement; absent if no node fits.
+    /// The node that the child's placement chooses; absent if no node fits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub desired_node: Option<String>,
-    /// True if the voters do not have the child yet: only the answering node has stored it, and
-    /// hands it to them as soon as they decide again.
+    /// True if the voters have not stored the child yet. Only the answering node has stored it, and
+    /// sends it to the voters as soon as they can decide again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is_unconfirmed: Option<bool>,
-    /// The name of the child, and of its process.
+    /// The name of the child, and of its actor.
     pub name: String,
-    /// The node that is responsible for it; absent if there is none.
+    /// The node that is responsible for the child; absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<String>,
-    /// How it does; absent if no node is responsible for it.
+    /// The actual state of the child; absent if no node is responsible for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub report: Option<ChildReport>,
-    /// The reason for which it does not run; absent if it does.
+    /// The reason why the child does not run; absent if it runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why_not_running: Option<String>,
 }
@@ -579,17 +585,18 @@ pub struct ChildRow {
 /// The state of a child on the node that is responsible for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChildState {
-    /// Its process is being started.
+    /// The child's actor is starting.
     Starting,
-    /// Its process runs.
+    /// The child's actor is running.
     Running,
-    /// Its process has ended, and is started again after a delay.
+    /// The child's actor has ended, and is restarted after a delay.
     Waiting,
-    /// It was restarted too often. `POST …/restart` starts it again.
+    /// The child was restarted too often, and stays stopped. `supervisor.restart_child` starts it
+    /// again.
     GaveUp,
-    /// Its process is moving to another node.
+    /// The child is moving to another node.
     Moving,
-    /// It has ended, is not to be started again, and disappears in a moment.
+    /// The child has ended and is not restarted. It is removed in a moment.
     Done,
     /// A value that this version of the client does not know.
     Other(String),
@@ -600,7 +607,7 @@ texts! {
     = "gave_up", Moving = "moving", Done = "done", }
 }
 
-/// A child as it should run. All nodes know it, and it outlives them.
+/// The definition of a child. The voters keep it, so it outlives any single node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DesiredChild {
     /// The arguments of the blueprint.
@@ -608,26 +615,26 @@ pub struct DesiredChild {
     pub arguments: BTreeMap<String, Value>,
     /// The blueprint of the child.
     pub blueprint: String,
-    /// How many processes may run during a network partition.
+    /// The class, which says whether the child may run on both sides of a network partition.
     pub class: ChildClass,
     /// The time at which the child was requested (RFC 3339).
     #[serde(default)]
     pub created_at: String,
-    /// Number of restarts within `max_seconds` after which the child is given up.
+    /// Maximum number of restarts within the restart window. After that, the child stays stopped.
     pub max_restarts: u32,
-    /// The period in which restarts are counted, in seconds.
+    /// The restart window: the period in which restarts are counted, in seconds.
     pub max_seconds: u32,
     /// The nodes that the child may run on.
     pub placement: Placement,
     /// The node that an operator moved the child to. It is preferred while it can run the child.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub preferred_node: Option<String>,
-    /// When the child is started again.
+    /// The cases in which the child is restarted.
     pub restart: RestartPolicy,
-    /// Counts the requests to restart its process.
+    /// Number of requests to restart the child.
     #[serde(default)]
     pub restart_requests: u32,
-    /// Time in ms for the process to stop before it is killed.
+    /// The time that the child's actor gets to stop before it is killed, in ms.
     pub shutdown_ms: u32,
 }
 
@@ -642,21 +649,22 @@ pub struct GroupRow {
     pub strategy: RestartStrategy,
 }
 
-/// Processes that are not shown.
+/// Actors that are not shown.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Omission {
-    /// The reason for which the uppermost of them are not shown; those below may also be too deep.
+    /// The reason why the topmost of these actors are not shown; those below them may also be too
+    /// deep.
     pub by: OmittedBy,
-    /// Number of processes, on all levels below.
+    /// Number of actors, on all levels below.
     pub processes: u64,
 }
 
-/// The reasons for which processes are not shown.
+/// The reasons why actors are not shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OmittedBy {
-    /// The processes are deeper than the requested number of levels.
+    /// The actors are deeper than the requested number of levels.
     Depth,
-    /// The processes exceed the requested number, or do not fit into one response. Upper levels are
+    /// The actors exceed the requested number, or do not fit into one response. Upper levels are
     /// shown first.
     Limit,
     /// A value that this version of the client does not know.
@@ -670,56 +678,58 @@ texts! {
 /// The nodes that a child may run on, and the rule to choose one of them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Placement {
-    /// Only nodes with these labels.
+    /// The labels that the child's node must have.
     #[serde(default, skip_serializing_if = "is_default")]
     pub labels: BTreeMap<String, String>,
-    /// Only these nodes. Empty for all.
+    /// The nodes that the child may run on; empty for all nodes.
     #[serde(default, skip_serializing_if = "is_default")]
     pub nodes: Vec<String>,
-    /// The rule: `uniform` spreads by the names of the children, `least_loaded` takes the node with
-    /// the fewest children. The program of the nodes may have more.
+    /// The rule: `uniform` spreads the children by their names, and `least_loaded` chooses the node
+    /// with the fewest children. A program may add its own rules.
     pub strategy: Strategy,
 }
 
 /// A child that would move.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PlannedMove {
-    /// The node that it is on; absent if it does not run.
+    /// The node that the child is on; absent if it does not run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
     /// The child.
     pub name: String,
-    /// The node that it would move to; absent if no other node fits, so that it would not run.
+    /// The node that the child would move to; absent if no other node fits, so that it would not
+    /// run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }
 
-/// How the supervisor moves children between nodes.
+/// The settings for moving children between nodes.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Redistribution {
-    /// The nodes that are to run no children.
+    /// The drained nodes, which run no children.
     #[serde(default, skip_serializing_if = "is_default")]
     pub drained: Vec<String>,
     /// True if children only move when their node is lost or drained.
     #[serde(default)]
     pub is_paused: bool,
-    /// True if children move to nodes that join, as far as their placement prefers them.
+    /// True if children move to a node that joins when their placement prefers that node.
     #[serde(default)]
     pub on_join: bool,
-    /// Counts the requests to rebalance: each moves every child to the node that its placement
+    /// Number of requests to rebalance. Each moves every child to the node that its placement
     /// prefers.
     #[serde(default)]
     pub rebalances: u64,
 }
 
-/// When a child is started again.
+/// The cases in which a child is restarted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RestartPolicy {
-    /// Always.
+    /// The child is always restarted.
     Permanent,
-    /// After a failure, or if its node is gone. If it ends by itself, it is done.
+    /// The child is restarted after a failure, or if its node is gone. If it ends without an error,
+    /// it is done.
     Transient,
-    /// Never.
+    /// The child is never restarted.
     Temporary,
     /// A value that this version of the client does not know.
     Other(String),
@@ -733,7 +743,7 @@ texts! {
 /// The result of restoring a backup.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Restored {
-    /// Number of records that stayed as they were.
+    /// Number of records that were left unchanged.
     pub kept: u64,
     /// Number of records that were written.
     pub written: u64,
@@ -742,7 +752,7 @@ pub struct Restored {
 /// The name of a placement rule.
 pub type Strategy = String;
 
-/// A process with all that it supervises. Unknown values are absent.
+/// An actor with all actors that it supervises. Unknown values are absent.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SupervisedProcess {
     /// The children that are shown, in the order of their starts.
@@ -753,36 +763,35 @@ pub struct SupervisedProcess {
     pub children_failed: Option<u32>,
     /// Number of its children, shown or not.
     pub children_total: u64,
-    /// True if the process or any below it is unhealthy, whether it is shown or not.
+    /// True if the actor or any actor below it is unhealthy, whether that actor is shown or not.
     pub failing: bool,
-    /// The problems of the process; absent if none is known.
+    /// The problems of the actor; absent if none is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
-    /// True if the messages and handlers of the process are counted.
+    /// True if the messages and handlers of the actor are counted.
     pub instrumented: bool,
-    /// The kind of the process.
+    /// The kind of the actor.
     pub kind: ProcessKind,
-    /// The name of the process in Arsenal.
+    /// The name of the actor in Arsenal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The processes below it that match the query but are not shown.
+    /// The actors below it that match the query but are not shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub omitted: Option<Omission>,
-    /// The id of the process in the cluster.
+    /// The id of the actor in the cluster.
     pub pid: String,
-    /// The name of the process in ractor.
+    /// The name of the actor in ractor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ractor_name: Option<String>,
-    /// Number of processes of this type under the same supervisor that replaced a failed one, up to
-    /// and including this one.
+    /// Number of restarts of this type under the same supervisor, up to and including this actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub restarts: Option<u32>,
-    /// The sandbox that the process belongs to; absent if it belongs to none.
+    /// The sandbox that the actor belongs to; absent if it belongs to none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sandbox: Option<ProcessSandbox>,
-    /// The lifecycle status of the process.
+    /// The lifecycle status of the actor.
     pub status: ProcessStatus,
-    /// The Rust type of the actor, without its modules; known if the process is instrumented.
+    /// The Rust type of the actor, without its modules; known if the actor is instrumented.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -794,13 +803,11 @@ pub struct SupervisionTrees {
     /// The trees that are not shown at all.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub omitted: Option<Omission>,
-    /// Number of processes that match the filters, shown or not, including the supervisors above
-    /// them.
+    /// Number of actors that match the filters, shown or not, including the supervisors above them.
     pub processes: u64,
-    /// The processes without a supervisor, in the order of their starts; or only the requested
-    /// process.
+    /// The actors without a supervisor, in the order of their starts; or only the requested actor.
     pub roots: Vec<SupervisedProcess>,
-    /// Number of processes that are shown.
+    /// Number of actors that are shown.
     pub shown: u64,
 }
 
@@ -809,10 +816,10 @@ pub struct SupervisionTrees {
 pub struct SupervisorState {
     /// Number of children that should run.
     pub children: u64,
-    /// How children move between nodes.
+    /// The settings for moving children between nodes.
     pub redistribution: Redistribution,
     /// The revision of the agreed state on this node.
     pub revision: u64,
-    /// Number of those whose process runs.
+    /// Number of these children that are running.
     pub running: u64,
 }

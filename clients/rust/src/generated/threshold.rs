@@ -3,9 +3,9 @@
 use super::*;
 
 impl Client {
-    /// Lists the values from which on something is a problem.
+    /// Lists the thresholds at which a measurement becomes a problem.
     ///
-    /// The values for single types follow the general ones.
+    /// The general thresholds come first, then those that are set for single types.
     ///
     /// `GET /api/v1/health/thresholds`
     #[inline]
@@ -13,7 +13,7 @@ impl Client {
         Call::json(self, Request::get("/api/v1/health/thresholds"))
     }
 
-    /// Restores the default values of a threshold, in general or for one type.
+    /// Resets a threshold to its default, in general or for one type.
     ///
     /// [`Call::query`] sets `type`.
     ///
@@ -27,10 +27,10 @@ impl Client {
         )
     }
 
-    /// Sets the values from which on something is a problem, in general or for one type.
+    /// Sets a threshold, in general or for one type.
     ///
-    /// They hold from then on, and outlive restarts. A program without a data directory keeps them
-    /// until it ends.
+    /// The new values apply at once, and survive restarts. A program without a data directory keeps
+    /// them only until it ends.
     ///
     /// [`Call::query`] sets `type`.
     ///
@@ -53,9 +53,9 @@ impl Client {
 /// The body of [`Client::threshold_set`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ThresholdSetBody {
-    /// The value from which on it is critical.
+    /// The value at which the measurement becomes critical.
     pub critical: u64,
-    /// The value from which on it is a warning.
+    /// The value at which the measurement becomes a warning.
     pub warning: u64,
 }
 
@@ -70,24 +70,24 @@ pub enum ThresholdName {
     HandlingMs,
     /// Number of failures in a row of actors of one type below one supervisor.
     FailuresInARow,
-    /// Used memory in percent of what the container or the machine has.
+    /// Used memory, in percent of the memory of the container or the machine.
     MemoryPercent,
     /// Open files and connections in percent of their limit.
     OpenFilesPercent,
-    /// Used space in percent of the disk of the data directory.
+    /// Used space on the disk of the data directory, in percent.
     DiskPercent,
     /// Failed runs of an operation in percent of all its runs in the last minute.
     OperationErrorsPercent,
-    /// Runs of an operation that took more than half of its time limit, in percent of all in the
-    /// last minute.
+    /// Runs of an operation that took more than half of its time limit, in percent of all its runs
+    /// in the last minute.
     OperationSlowPercent,
     /// Difference between the clocks of two nodes, in ms.
     ClockSkewMs,
-    /// Time for which a finding lasts before it becomes an alert, in seconds: for warnings, and for
-    /// critical ones.
+    /// Time for which a finding must last before it becomes an alert, in seconds: one value for
+    /// warnings, and one for critical findings.
     AlertAfterS,
-    /// Time after the end of a finding until its alert ends, in seconds: for warnings, and for
-    /// critical ones.
+    /// Time from the end of a finding to the end of its alert, in seconds: one value for warnings,
+    /// and one for critical findings.
     AlertEndsAfterS,
     /// A value that this version of the client does not know.
     Other(String),
@@ -103,21 +103,21 @@ texts! {
     "alert_ends_after_s", }
 }
 
-/// A threshold, as operations show it.
+/// A threshold with its current and its default values.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ThresholdRow {
-    /// The value from which on it is critical.
+    /// The value at which a finding is critical.
     pub critical: u64,
-    /// The value of `critical` that holds if nobody has changed it.
+    /// The default of `critical`.
     pub default_critical: u64,
-    /// The value of `warning` that holds if nobody has changed it.
+    /// The default of `warning`.
     pub default_warning: u64,
-    /// The meaning.
+    /// The quantity that the threshold limits.
     pub description: String,
     /// True if an operator has changed the values.
     pub is_changed: bool,
-    /// The name.
+    /// The name of the threshold.
     pub name: ThresholdName,
-    /// The value from which on it is a warning.
+    /// The value at which a finding is a warning.
     pub warning: u64,
 }

@@ -55,8 +55,8 @@ pub struct TokenCreateBody {
     /// The role of the token.
     pub role: TokenRole,
     /// The tags and operations that the token may call, such as `trace` or `process.stop`;
-    /// `metrics` for `/metrics`. Without scopes, or with `*`, the token may call all that its role
-    /// allows.
+    /// `metrics` for `/metrics`. Without scopes, or with `*`, the token may call everything that
+    /// its role allows.
     #[serde(default, skip_serializing_if = "is_default")]
     pub scopes: Vec<String>,
     /// The time until the token expires, such as `12h` or `30d`, or `never`. The default is 90
@@ -99,8 +99,8 @@ pub struct CreatedToken {
     pub revoked_at: Option<String>,
     /// The role of the token.
     pub role: TokenRole,
-    /// The tags and operations to which the token is restricted; empty if it may call all that its
-    /// role allows.
+    /// The tags and operations to which the token is restricted; empty if it may call everything
+    /// that its role allows.
     pub scopes: Vec<String>,
     /// The state of the token. Only a valid token is accepted.
     pub state: TokenState,
@@ -128,8 +128,8 @@ pub struct NamedToken {
     pub revoked_at: Option<String>,
     /// The role of the token.
     pub role: TokenRole,
-    /// The tags and operations to which the token is restricted; empty if it may call all that its
-    /// role allows.
+    /// The tags and operations to which the token is restricted; empty if it may call everything
+    /// that its role allows.
     pub scopes: Vec<String>,
     /// The state of the token. Only a valid token is accepted.
     pub state: TokenState,

@@ -16,8 +16,8 @@ impl Client {
 
     /// Restarts a component of one node, and waits until it runs again.
     ///
-    /// Requests that wait for the component fail with `distributed_exit`. Also starts a component
-    /// that has failed too often to be restarted by itself.
+    /// Requests that wait for the component fail with `distributed_exit`. The operation also starts
+    /// a component that has failed too often to be restarted automatically.
     ///
     /// `POST /api/v1/tools/{name}/restart`
     #[inline]
@@ -34,7 +34,7 @@ impl Client {
         )
     }
 
-    /// Shows one component, wherever it runs.
+    /// Shows one component on every node that runs it.
     ///
     /// `GET /api/v1/tools/{name}`
     #[inline]
@@ -76,7 +76,7 @@ pub struct ToolShowQuery {
 /// The state of a component on one node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Tool {
-    /// Its health; `critical` if it does not run.
+    /// The health of the component; `critical` if it does not run.
     pub health: Health,
     /// The last failure; absent if there was none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -94,24 +94,24 @@ pub struct Tool {
     pub restarts: u32,
     /// Time of the last change of `state`, or of its last restart (RFC 3339).
     pub since: String,
-    /// The phase of its life.
+    /// The phase of the component's life.
     pub state: ToolState,
 }
 
 /// A phase in the life of a component.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ToolState {
-    /// It is being started.
+    /// The component is being started.
     Starting,
-    /// It runs.
+    /// The component is running.
     Running,
-    /// It failed, and is about to be restarted.
+    /// The component has failed, and is about to be restarted.
     Restarting,
-    /// It failed too often, and is not restarted by itself.
+    /// The component has failed too often, and is not restarted automatically.
     Failed,
-    /// It is being stopped.
+    /// The component is being stopped.
     Stopping,
-    /// It was stopped.
+    /// The component was stopped.
     Stopped,
     /// A value that this version of the client does not know.
     Other(String),

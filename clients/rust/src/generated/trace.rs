@@ -19,7 +19,7 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/traces").json_of(body))
     }
 
-    /// Ends a tracing session before its time is over.
+    /// Stops a tracing session before its time is over.
     ///
     /// Its events stay available for at most ten minutes; see `trace.create`.
     ///
@@ -99,10 +99,10 @@ impl Client {
 /// The body of [`Client::trace_create`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct TraceCreateBody {
-    /// Time in ms after which the session ends on each node; at most 10 minutes.
+    /// Time until the session stops on each node (at most 10 minutes), in ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub duration_ms: Option<u32>,
-    /// Number of events after which the session ends on a node.
+    /// Number of events after which the session stops on a node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_events: Option<u32>,
     /// Only messages with these names, as in JSON; all messages if absent. With `follow`, only the
@@ -112,7 +112,7 @@ pub struct TraceCreateBody {
     /// Records up to 256 characters of the content of messages whose type has `#[message(show)]`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub payloads: bool,
-    /// The fraction of messages to trace: 1 for all, 0.01 for one of 100; at least one of a
+    /// The fraction of messages to trace: 1 for all, 0.01 for one in 100, and at least one in a
     /// million. All messages of a request are traced, or none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sampling: Option<f64>,
@@ -128,8 +128,8 @@ pub struct TraceExportQuery {
     /// The file format.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub format: Option<TraceFormat>,
-    /// Maximum number of events over all nodes. Contains the first events of each node, distributed
-    /// as evenly as possible.
+    /// Maximum number of events over all nodes. The file has the first events of each node,
+    /// distributed as evenly as possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
 }
@@ -137,26 +137,26 @@ pub struct TraceExportQuery {
 /// The query of [`Client::trace_inspect`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct TraceInspectQuery {
-    /// Maximum number of events over all nodes. Contains the first events of each node, distributed
-    /// as evenly as possible.
+    /// Maximum number of events over all nodes. The response has the first events of each node,
+    /// distributed as evenly as possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
 }
 
-/// The session of a file, and what is missing from the file.
+/// The trace that a file was exported from, and what is missing from the file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChromeMetadata {
     /// The nodes that did not answer, or not completely. Their events are missing.
     pub failures: Vec<crate::NodeFailure>,
-    /// True if the session was still running, so that it has more events by now.
+    /// True if the trace was still running, so it may have more events than the file.
     pub is_running: bool,
     /// Number of events that are missing from the file, on the nodes that answered.
     pub omitted: u64,
-    /// The session.
+    /// The trace.
     pub session: String,
 }
 
-/// One event of a session.
+/// One event of a trace.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TraceEvent {
     /// Time by the clock of the node (RFC 3339).
@@ -178,17 +178,17 @@ pub struct TraceEvent {
     pub message: Option<String>,
     /// The node on which the event happened.
     pub node: String,
-    /// Number of the event in the session on this node, from 1.
+    /// The position of the event among the events of the trace on this node, from 1.
     pub number: u64,
     /// Id of the message whose handler caused this event; known if the handler ran on this node.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent_span_id: Option<String>,
-    /// The content of the message, shortened. Present if the session requests it and the message
-    /// type allows it by `#[message(show)]`.
+    /// The content of the message, shortened. Present if the trace requests payloads, and the
+    /// message type allows them with `#[message(show)]`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payload: Option<String>,
-    /// The process. For `sent`, this is the sender, if known; otherwise the process to which the
-    /// event happened.
+    /// The actor. For `sent`, this is the sender, if known; otherwise the actor to which the event
+    /// happened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pid: Option<String>,
     /// Id of the message, the same in all its events on every node.
@@ -198,11 +198,11 @@ pub struct TraceEvent {
     /// has the same `span_id`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// The W3C trace that the message belongs to. The trace is the same for everything that one
-    /// request leads to.
+    /// The W3C trace that the message belongs to. All messages that one request causes have the
+    /// same id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
-    /// The Rust type of the process's actor, without its modules.
+    /// The Rust type of the actor, without its modules.
     #[serde(rename = "type")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub type_: Option<String>,
@@ -224,7 +224,7 @@ pub struct TraceEvents {
     /// Number of events that are missing from the list: those beyond its limit, and those that a
     /// node did not return.
     pub omitted: u64,
-    /// The session.
+    /// The trace.
     pub session: TraceSession,
 }
 

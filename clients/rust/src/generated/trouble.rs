@@ -3,11 +3,11 @@
 use super::*;
 
 impl Client {
-    /// Starts processes with problems, for trying out the dashboard.
+    /// Injects sample problems, for trying out the dashboard.
     ///
     /// The problems are a growing mailbox, a hanging handler, and an actor that fails repeatedly.
     /// If the nodes allow faults, the link between two of them is cut, too. For an `admin`, a
-    /// remedy proposes to restart the hanging actor. `DELETE` ends all of them.
+    /// remedy proposes to restart the hanging actor. `trouble.delete` ends all these problems.
     ///
     /// `POST /api/v1/trouble`
     #[inline]
@@ -15,7 +15,7 @@ impl Client {
         Call::json(self, Request::new(Method::POST, "/api/v1/trouble"))
     }
 
-    /// Ends the problems that `POST` started.
+    /// Ends the sample problems that `trouble.create` injected.
     ///
     /// `DELETE /api/v1/trouble`
     #[inline]
@@ -31,7 +31,7 @@ pub struct EndedTrouble {
     pub sandboxes: Vec<String>,
 }
 
-/// The problems that were started.
+/// The problems that were injected.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Trouble {
     /// The two nodes whose link was cut.

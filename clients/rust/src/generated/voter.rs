@@ -3,7 +3,9 @@
 use super::*;
 
 impl Client {
-    /// Permanently drops records that a repair or a recovery has held back.
+    /// Deletes records that a repair or a recovery has held back.
+    ///
+    /// The records cannot be restored afterwards.
     ///
     /// `POST /api/v1/cluster/voters/held/drop`
     #[inline]
@@ -14,11 +16,11 @@ impl Client {
         )
     }
 
-    /// Puts records that a repair or a recovery has held back into effect.
+    /// Restores records that a repair or a recovery has held back.
     ///
     /// The records are checked like the records of a backup. If another version of a record is in
-    /// effect, the held version stays held back, unless `replace` is set. A held deletion stays
-    /// held back, too; with `replace`, its record is deleted.
+    /// effect, the held version is not restored, unless `replace` is set. A deletion that was held
+    /// back also needs `replace`, and then deletes its record.
     ///
     /// `POST /api/v1/cluster/voters/held/keep`
     #[inline]
@@ -37,12 +39,13 @@ impl Client {
         Call::json(self, Request::get("/api/v1/cluster/voters/held").query_of(query))
     }
 
-    /// Makes the copies of the voters equal again.
+    /// Repairs differences between the voters' copies of the records.
     ///
-    /// Use it for the finding `copies_differ`. Without `confirm`, nothing changes, and the response
-    /// lists the records that are missing somewhere or differ. With `confirm`, they are held back,
-    /// because they may have been lost or deleted on purpose: `voter.keep_held` and
-    /// `voter.drop_held` decide. All voters must answer. Other changes wait for a few seconds.
+    /// Use this operation for the finding `copies_differ`. Without `confirm`, nothing changes, and
+    /// the response lists the records that are missing somewhere or differ. With `confirm`, these
+    /// records are held back, because each may have been either lost or deleted on purpose. Restore
+    /// them with `voter.keep_held`, or delete them with `voter.drop_held`. All voters must answer.
+    /// Other changes wait for a few seconds.
     ///
     /// `POST /api/v1/cluster/voters/repair`
     #[inline]
@@ -53,11 +56,11 @@ impl Client {
         )
     }
 
-    /// Gives the vote of a lost node to a spare node.
+    /// Replaces a lost voter with a spare node.
     ///
-    /// The spare catches up first, and then takes the vote in one change. It needs a majority of
-    /// the voters, and every node that answers must see the voter as down or left. The dry run
-    /// shows the spare. If the request is interrupted, repeat it.
+    /// The spare catches up first, and then becomes a voter in a single change. The replacement
+    /// needs a majority of the voters, and every node that answers must see the voter as down or
+    /// left. The dry run shows the spare. If the request is interrupted, repeat it.
     ///
     /// `POST /api/v1/cluster/nodes/{node}/replace-voter`
     #[inline]
@@ -78,10 +81,10 @@ impl Client {
 /// The body of [`Client::voter_drop_held`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct VoterDropHeldBody {
-    /// All records that are held back.
+    /// Deletes all records that are held back.
     #[serde(default, skip_serializing_if = "is_default")]
     pub all: bool,
-    /// The ids of the records.
+    /// The ids of the records to delete.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ids: Option<Vec<String>>,
 }
@@ -89,10 +92,10 @@ pub struct VoterDropHeldBody {
 /// The body of [`Client::voter_keep_held`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct VoterKeepHeldBody {
-    /// All records that are held back.
+    /// Restores all records that are held back.
     #[serde(default, skip_serializing_if = "is_default")]
     pub all: bool,
-    /// The ids of the records.
+    /// The ids of the records to restore.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ids: Option<Vec<String>>,
     /// Replaces the versions that are in effect.
@@ -114,7 +117,7 @@ pub struct VoterListHeldQuery {
 /// The body of [`Client::voter_repair`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct VoterRepairBody {
-    /// Applies the repair. Without it, the response only shows the differences.
+    /// Applies the repair. Without this, the response only shows the differences.
     #[serde(default, skip_serializing_if = "is_default")]
     pub confirm: bool,
 }
@@ -151,12 +154,12 @@ pub struct HeldOutcome {
     pub held: u64,
 }
 
-/// A version of a record that has no effect until it is kept.
+/// A version of a record that is held back: it has no effect until an operator keeps it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct HeldRow {
     /// True if another version is in effect.
     pub has_other_version: bool,
-    /// Identifies this version.
+    /// The id of this version.
     pub id: String,
     /// The kind of record.
     pub kind: String,
@@ -173,7 +176,7 @@ pub struct Repair {
     pub differing: u64,
     /// True if the copies were made equal, false for a preview.
     pub is_applied: bool,
-    /// These records, at most 1,000.
+    /// The records that are missing somewhere or differ, at most 1,000.
     pub records: Vec<DifferingRecord>,
     /// Nodes whose strict names the copies disagree about. Their strict children start again,
     /// without their state.
