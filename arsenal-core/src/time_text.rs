@@ -37,13 +37,13 @@ pub fn parse_age(text: &str) -> Option<Duration> {
     if text.eq_ignore_ascii_case("now") {
         return Some(Duration::ZERO);
     }
-    parse_bounded_duration(text.strip_suffix(" ago").unwrap_or(text))
+    parse_duration(text.strip_suffix(" ago").unwrap_or(text))
 }
 
-/// Reads a duration with a unit, in upper or lower case: `500ms`, `1.5s` or `1h 30m`.
+/// Reads a duration with a unit: `500ms`, `1.5s` or `1h 30m`. Units may be in upper case, except that `M` is a month.
 pub fn parse_duration(text: &str) -> Option<Duration> {
-    // To humantime, `M` is a month and `m` a minute.
-    parse_bounded_duration(&text.trim().to_lowercase())
+    let text = text.trim();
+    parse_bounded_duration(text).or_else(|| parse_bounded_duration(&text.to_lowercase()))
 }
 
 fn parse_bounded_duration(text: &str) -> Option<Duration> {
@@ -179,7 +179,7 @@ mod tests {
     #[test]
     fn an_age_counts_back_from_now() {
         let now_ms = 1_798_078_927_000;
-        for text in ["10m", " 10 minutes ago", "600s", "2026-12-24T02:12:07Z"] {
+        for text in ["10m", " 10 minutes ago", "600S", "2026-12-24T02:12:07Z"] {
             assert_eq!(parse_time_or_age(text, now_ms), Some(now_ms - 600_000), "{text}");
         }
         assert_eq!(parse_time_or_age("Now", now_ms), Some(now_ms));

@@ -13,6 +13,7 @@ import { command, curl } from "./shell-calls.js";
  * @typedef {object} Server
  * @property {string} address ends with a slash
  * @property {string} command the name of its command line
+ * @property {readonly import("./catalogue.js").Row[]=} rows its operations, on which the words of commands depend
  * @property {string=} mode the header `Arsenal-Mode`, for a simulated cluster
  * @property {string=} cluster the header `Arsenal-Cluster`, for another cluster
  * @property {boolean=} isSignedIn true if the reader needed a token, so that a call may need one, too

@@ -129,6 +129,7 @@ function panelOf({ operation, root }) {
 const serverOf = (described, host) => ({
   address: host.address,
   command: host.catalogue.index.peek()?.command ?? "arsenal",
+  rows: host.catalogue.index.peek()?.operations,
   cluster: host.cluster,
   mode: host.modeFor?.(described.operation.path),
   isSignedIn: host.isSignedIn(),

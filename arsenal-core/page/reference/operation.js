@@ -29,7 +29,7 @@ export function operationView(described, host) {
   const context = { root, link: host.link };
   const index = host.catalogue.index.peek();
   const facts = factsOf(described, Boolean(index?.is_for_outsiders));
-  const command = [index?.command ?? "arsenal", ...commandWordsOf(operation)].join(" ");
+  const command = [index?.command ?? "arsenal", ...commandWordsOf(operation, index?.operations ?? [])].join(" ");
   return html`
     <header>
       <h1 tabindex="-1">${id}</h1>

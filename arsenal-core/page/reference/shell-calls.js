@@ -72,11 +72,21 @@ const kebabCase = (name) => name.replaceAll("_", "-");
 const subcommandsOf = (id) => id.split(/\.(.*)/s, 2).map(kebabCase);
 
 /**
- * Returns the words of the command that runs an operation. Only built-in operations have other words than their names.
+ * Returns the words of the command that runs an operation. Only built-in operations have other words than their names, and
+ * only if no operation of the program is in the way. The command line decides by the same rule.
  * @param {import("../routes.js").Operation} operation
+ * @param {readonly import("./catalogue.js").Row[]} rows all operations of the server
  */
-export const commandWordsOf = (operation) =>
-  (isBuiltIn(operation) ? COMMANDS[operation.id]?.split(" ") : undefined) ?? subcommandsOf(operation.id);
+export function commandWordsOf(operation, rows) {
+  const literal = subcommandsOf(operation.id);
+  const preferred = isBuiltIn(operation) ? COMMANDS[operation.id]?.split(" ") : undefined;
+  if (!preferred) return literal;
+  const isInTheWay = (/** @type {import("./catalogue.js").Row} */ { name, is_own }) => {
+    const [group, verb] = subcommandsOf(name);
+    return is_own && group === preferred[0] && (group !== literal[0] || verb === preferred[1]);
+  };
+  return rows.some(isInTheWay) ? literal : preferred;
+}
 
 /**
  * Returns the flag and the unit of a parameter for which the command takes a duration such as `30s`.
@@ -101,7 +111,7 @@ export function command(call) {
   // A positional argument that begins with a dash would be read as a flag, unless it follows `--`.
   const needsSeparator = positional.some((text) => text.startsWith("-"));
   const quotedPositional = positional.map(quoted);
-  const subcommands = commandWordsOf(operation);
+  const subcommands = commandWordsOf(operation, call.rows ?? []);
   const invocation = [quoted(call.command), ...subcommands.map(quoted), ...(needsSeparator ? [] : quotedPositional)];
   const parts = [invocation.join(" ")];
   for (const [name, value] of Object.entries(values)) {

@@ -62,7 +62,7 @@ impl TimeUnit {
         match self {
             Self::Milliseconds => Duration::from_millis(1),
             Self::Seconds => Duration::from_secs(1),
-            Self::Minutes => Duration::from_mins(1),
+            Self::Minutes => Duration::from_secs(60),
         }
     }
 

@@ -142,11 +142,13 @@ fn with_advice(
     operation: &Operation,
     words: &[String],
 ) -> Failure {
-    if TAGS_WITH_OPERATIONS_AS_VALUES.contains(&operation.tag()) && failure.problem.is_some() {
-        return failure;
-    }
+    let takes_operations = TAGS_WITH_OPERATIONS_AS_VALUES.contains(&operation.tag());
     if let Some(problem) = &mut failure.problem {
-        failure.message = catalogue.with_commands_in(&failure.message);
+        if !takes_operations {
+            failure.message = catalogue.with_commands_in(&failure.message);
+        } else if problem.suggestion.as_ref().is_some_and(|text| text.starts_with("did you mean")) {
+            return failure;
+        }
         let lacks_actor = problem.code == "not_found"
             && operation.details().parameters.iter().any(Parameter::names_actor);
         let fallback = lacks_actor

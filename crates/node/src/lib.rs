@@ -10,6 +10,7 @@ pub mod acting;
 pub mod alerts;
 mod assembly;
 mod background;
+mod callers;
 pub mod component;
 pub mod dry_run;
 pub mod findings;

@@ -32,6 +32,7 @@ async function callFor(request) {
   return callOf(described, valuesOf(described.operation, request, described.root), {
     address: addressOf("/").href,
     command: index.command,
+    rows: index.operations,
     cluster,
     mode: modeFor(request.path),
     isSignedIn: Boolean(caller.peek()?.signed_in_until),

@@ -8,6 +8,7 @@ import { exampleOf, membersOf, rulesOf, typeOf } from "../page/reference/describ
 import { errorsOf } from "../page/reference/facts.js";
 import { literal, PYTHON, RUST } from "../page/reference/literals.js";
 import { found } from "../page/reference/search.js";
+import { commandWordsOf } from "../page/reference/shell-calls.js";
 
 const text = { type: "string" };
 const integer = { type: "integer" };
@@ -50,6 +51,25 @@ test("a search needs all words, and prefers names", () => {
   ];
   const names = found(all, ({ about }) => about, "Item list").map(({ name }) => name);
   assert.deepEqual(names, ["item.list", "item.list_all", "a.lists"]);
+});
+
+test("a search knows the commands, plurals and synonyms of the command line", () => {
+  const all = ["cluster.topology", "node.inspect", "process.list", "process.stop", "sandbox.fault"].map((name) => ({
+    name,
+  }));
+  const first = (/** @type {string} */ search) => found(all, () => "kill an actor of nodes", search)[0]?.name;
+  assert.deepEqual(["kill actor", "list nodes", "describe node"].map(first), [
+    "process.stop",
+    "cluster.topology",
+    "node.inspect",
+  ]);
+});
+
+test("a built-in command leaves its words to an operation of the program", () => {
+  const backup = /** @type {any} */ ({ id: "supervisor.backup", about: {} });
+  const own = (/** @type {string} */ name) => /** @type {any} */ ([{ name, is_own: true }]);
+  assert.deepEqual(commandWordsOf(backup, own("note.list")), ["backup", "create"]);
+  assert.deepEqual(commandWordsOf(backup, own("backup.run")), ["supervisor", "backup"]);
 });
 
 test("recursive types have a name, members and an example", () => {

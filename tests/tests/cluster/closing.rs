@@ -59,7 +59,10 @@ fn streams_of_a_simulation_are_closed_with_it_and_with_the_real_node() {
     cluster.node("a").delete(SIMULATION).ok(200);
     for events in of_ended {
         let problem = closed(events, 410, "gone");
-        assert!(problem["suggestion"].as_str().unwrap().contains(SIMULATION), "{problem}");
+        assert!(
+            problem["suggestion"].as_str().unwrap().contains("`simulation.create`"),
+            "{problem}"
+        );
     }
     let of_ending = streams(&cluster);
     let ((), took) = measured(|| cluster.terminate("a"));

@@ -190,7 +190,7 @@ impl Lifetime {
         if text.eq_ignore_ascii_case("never") {
             return Some(Self::Unlimited);
         }
-        let duration = humantime::parse_duration(text).ok()?;
+        let duration = arsenal_core::time_text::parse_duration(text)?;
         (LIFETIME_MIN..=LIFETIME_MAX).contains(&duration).then_some(Self::Limited(duration))
     }
 }

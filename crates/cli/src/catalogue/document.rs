@@ -83,7 +83,7 @@ fn operation(path: &str, method: &str, object: &Value, shared: &Shared<'_>) -> O
     let aliases: Option<Vec<String>> =
         object.get("x-aliases").and_then(|aliases| Vec::deserialize(aliases).ok());
     let callers = Callers::documented(&name, object, &shared.schemes);
-    // Documents for the public name no packages, and those of 0.1 name none at all.
+    // Only an operation of the program names its package, but not in the documents of 0.1, nor in a foreign one.
     let is_built_in = object.get("x-arsenal-package").is_none()
         && !matches!(callers.audience, Audience::Public | Audience::Callers)
         && name.split_once('.').is_some_and(|(tag, _)| BUILT_IN_TAGS.contains(&tag));

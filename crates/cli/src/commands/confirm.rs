@@ -33,8 +33,12 @@ const LOSSES: [(&str, &str); 8] = [
 
 /// Returns the warning for an operation that loses state without removing anything.
 pub(crate) fn loss_by(operation: &Operation) -> Option<&'static str> {
-    let (_, warning) = LOSSES.iter().find(|(name, _)| *name == operation.name)?;
-    operation.is_built_in().then_some(warning)
+    loss_by_built_in(&operation.name).filter(|_| operation.is_built_in())
+}
+
+/// Returns that warning for the built-in operation with a name.
+pub(crate) fn loss_by_built_in(operation: &str) -> Option<&'static str> {
+    LOSSES.iter().find(|(name, _)| *name == operation).map(|(_, warning)| *warning)
 }
 
 /// Returns true if a call runs only after [`confirm`].

@@ -14,13 +14,17 @@ use crate::{
 const WRITTEN_UNITS: [(&str, u128); 4] =
     [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000)];
 
+/// A hundred years. A longer wait is no different, but could not be added to the time of a clock.
+const DURATION_MAX: Duration = Duration::from_hours(100 * 365 * 24);
+
 /// Parses the value of a flag that takes a duration.
 ///
 /// # Errors
 ///
 /// The text is no duration with a unit.
 pub(crate) fn parsed(text: &str) -> Result<Duration, &'static str> {
-    parse_duration(text).ok_or("write a duration with its unit, such as 500ms, 30s, 5m, 2h or 7d")
+    let duration = parse_duration(text).map(|duration| duration.min(DURATION_MAX));
+    duration.ok_or("write a duration with its unit, such as 500ms, 30s, 5m, 2h or 7d")
 }
 
 /// Returns the value of such a flag as it was typed, once it has proved to be a duration.
@@ -118,7 +122,8 @@ mod tests {
     #[test]
     fn a_duration_is_counted_in_the_unit_of_its_parameter() {
         assert_eq!(count("1m 30S", TimeUnit::Milliseconds), Some(90_000));
-        assert_eq!(count("5M", TimeUnit::Seconds), Some(300));
+        assert_eq!(count("5m", TimeUnit::Seconds), Some(300));
+        assert_eq!(parsed("18446744073709551615s"), Ok(DURATION_MAX));
         assert_eq!(count("30s", TimeUnit::Minutes), Some(1));
         assert_eq!(count("30", TimeUnit::Seconds), None);
     }

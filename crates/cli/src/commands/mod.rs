@@ -43,6 +43,8 @@ mod whole;
 pub(crate) use api::{ApiFlags, run as run_api};
 pub(crate) use blame::{asks_for_token, message};
 use clap::Subcommand;
+#[cfg(feature = "cluster")]
+pub(crate) use confirm::loss_by_built_in;
 pub(crate) use connect::note_other_servers;
 pub(crate) use contexts::{ContextCommand, run as run_context};
 pub use lines::Document;

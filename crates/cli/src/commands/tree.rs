@@ -54,7 +54,13 @@ impl GroupBuilder<'_> {
         let offered: Vec<&NamedOperation<'_>> = self.members.iter().filter(is_offered).collect();
         let has_own_operations = offered.iter().any(|member| !member.operation.is_built_in());
         let sentence = help::sentence_of_group(word).filter(|_| !has_own_operations);
-        let about = sentence.map_or_else(|| verbs_in_words(&offered), str::to_owned);
+        let about = match (sentence, self.members.first()) {
+            (Some(sentence), _) => sentence.to_owned(),
+            (None, Some(first)) if self.has_only_aliases() => {
+                format!("Another name for commands such as `{}`", first.operation.command)
+            }
+            (None, _) => verbs_in_words(&offered),
+        };
         let mut tags = self.members.iter().map(|member| member.operation.tag());
         let tag_with_underscore = tags.find(|tag| tag.contains('_') && kebab(tag) == word);
         let commands = self.members.iter().map(|member| self.operation_command(member));
@@ -77,8 +83,9 @@ impl GroupBuilder<'_> {
             (true, false) => " (not on this server)",
         };
         let summary = self.catalogue.with_commands_in(operation.summary.trim_end_matches('.'));
-        let mut command =
-            Command::new(word.clone()).about(format!("{summary}{remark}")).hide(member.is_alias());
+        let mut command = Command::new(word.clone())
+            .about(format!("{summary}{remark}"))
+            .hide(member.is_alias() && !self.has_only_aliases());
         // Programs spell the verb with underscores.
         if operation.verb().contains('_') && kebab(operation.verb()) == *word {
             command = command.alias(operation.verb().to_owned());
@@ -86,6 +93,11 @@ impl GroupBuilder<'_> {
         let short = SHORT.iter().find(|(long, short)| long == word && !self.has_verb(short));
         command = command.visible_aliases(short.map(|(_, short)| *short));
         if self.has_flags { with_flags(command, operation, self.catalogue) } else { command }
+    }
+
+    /// Returns true for a group that help leaves out. Its own help still lists its verbs.
+    fn has_only_aliases(&self) -> bool {
+        self.members.iter().all(NamedOperation::is_alias)
     }
 
     fn has_verb(&self, verb: &str) -> bool {

@@ -20,22 +20,18 @@ const OF_GROUP_MAX: usize = 3;
 pub fn with_examples(program: Command) -> Command {
     let program_name = program.get_name().to_owned();
     let writer = ExampleWriter { program_name: &program_name, catalogue: &Catalogue::default() };
-    program.mut_subcommands(|command| writer.add_to(command, ""))
+    program.mut_subcommands(|command| writer.add_to_all(command, ""))
 }
 
-/// Adds examples to the command `typed_word` of a whole command line, and to all commands below that.
-pub(crate) fn with_examples_below(
+/// Adds examples to the one command of a whole command line that the typed words name.
+pub(crate) fn with_examples_at(
     whole: Command,
     catalogue: &Catalogue,
-    typed_word: Option<&str>,
+    typed_words: &[&str],
 ) -> Command {
-    let typed_command = typed_word.and_then(|word| whole.find_subcommand(word));
-    let Some(name) = typed_command.map(|command| command.get_name().to_owned()) else {
-        return whole;
-    };
     let program_name = whole.get_name().to_owned();
     let writer = ExampleWriter { program_name: &program_name, catalogue };
-    whole.mut_subcommand(name, |command| writer.add_to(command, ""))
+    writer.add_along(whole, "", typed_words)
 }
 
 struct ExampleWriter<'a> {
@@ -44,11 +40,30 @@ struct ExampleWriter<'a> {
 }
 
 impl ExampleWriter<'_> {
-    /// Adds examples to a command and to those below it. `parent` has the words before the command, each with a space after it.
-    fn add_to(&self, command: Command, parent: &str) -> Command {
-        let words = format!("{parent}{}", command.get_name());
-        let examples = self.examples_of(&command, &words);
-        let command = command.mut_subcommands(|below| self.add_to(below, &format!("{words} ")));
+    /// Adds examples to a command and to all below it. `parent_words` name the command above it.
+    fn add_to_all(&self, command: Command, parent_words: &str) -> Command {
+        let words = joined(parent_words, command.get_name());
+        self.add_to(command.mut_subcommands(|below| self.add_to_all(below, &words)), &words)
+    }
+
+    /// Follows the typed words down from the command that `words` name, and adds examples to the command at which they end.
+    fn add_along(&self, command: Command, words: &str, typed_words: &[&str]) -> Command {
+        let next = typed_words.split_first().and_then(|(word, rest)| {
+            Some((command.find_subcommand(word)?.get_name().to_owned(), rest))
+        });
+        match next {
+            Some((name, rest)) => {
+                let words_below = joined(words, &name);
+                command.mut_subcommand(name, |below| self.add_along(below, &words_below, rest))
+            }
+            None if words.is_empty() => command,
+            None => self.add_to(command, words),
+        }
+    }
+
+    /// Adds examples to the command that these words name.
+    fn add_to(&self, command: Command, words: &str) -> Command {
+        let examples = self.examples_of(&command, words);
         if examples.is_empty() || command.get_after_help().is_some() {
             return command;
         }
@@ -82,7 +97,7 @@ impl ExampleWriter<'_> {
         let mut examples = written_for(words);
         examples.retain(is_available);
         if examples.is_empty() {
-            let below = command.get_subcommands();
+            let below = command.get_subcommands().take(OF_GROUP_MAX);
             examples.extend(below.filter_map(|below| {
                 self.examples_of(below, &format!("{words} {}", below.get_name())).into_iter().next()
             }));
@@ -90,6 +105,10 @@ impl ExampleWriter<'_> {
         examples.truncate(OF_GROUP_MAX);
         examples
     }
+}
+
+fn joined(words: &str, word: &str) -> String {
+    if words.is_empty() { word.to_owned() } else { format!("{words} {word}") }
 }
 
 /// Returns the written examples that begin with these words.

@@ -9,7 +9,7 @@ use unicode_width::UnicodeWidthStr as _;
 
 pub use self::examples::with_examples;
 pub(crate) use self::{
-    examples::with_examples_below,
+    examples::with_examples_at,
     overview::{Extent, overview},
     sections::sentence_of_group,
 };
@@ -52,6 +52,9 @@ pub(crate) fn exit_codes(program: &Command, catalogue: &Catalogue) -> Vec<(u8, &
     codes.push((130, "The command was interrupted"));
     codes
 }
+
+/// The words after `help` that are no commands.
+pub(crate) const TOPICS: [&str; 2] = ["all", "exit-codes"];
 
 /// Returns the page of `help TOPIC`, for the topics that are no commands. `whole` has all commands.
 pub(crate) fn topic(name: &str, whole: &Command, catalogue: &Catalogue) -> Option<String> {

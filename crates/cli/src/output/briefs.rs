@@ -18,8 +18,14 @@ const SILENT_IF_EMPTY: [&str; 10] = [
     "unreached",
 ];
 
-/// The fields whose texts may name operations.
-const ADVISING: [&str; 4] = ["advice", "note", "notes", "warnings"];
+/// The operations whose answers have advice, which may name operations. Other answers can hold the user's own data.
+const ADVISING: [&str; 5] = [
+    "cluster.findings",
+    "cluster.partitions",
+    "cluster.status",
+    "clusters.findings",
+    "node.health",
+];
 
 /// An answer as people see it.
 pub(super) struct Brief {
@@ -38,7 +44,9 @@ pub(super) fn of_answer(
         return Brief { rest: Tree::Object(Vec::new()), sentences };
     }
     let mut rest = answer.clone();
-    name_commands(&mut rest, false, with_commands);
+    if ADVISING.contains(&operation) {
+        name_commands(&mut rest, false, with_commands);
+    }
     let has_envelope = rest.get("data").is_some();
     let payload = if has_envelope { rest.get_mut("data") } else { Some(&mut rest) };
     let sentences = match payload {
@@ -75,12 +83,9 @@ fn name_commands(value: &mut Tree, is_advice: bool, with_commands: &dyn Fn(&str)
                 name_commands(item, is_advice, with_commands);
             }
         }
-        // The state of an actor and its replies are the user's own data.
         Tree::Object(fields) => {
-            for (name, field) in
-                fields.iter_mut().filter(|(name, _)| name != "state" && name != "reply")
-            {
-                name_commands(field, ADVISING.contains(&name.as_str()), with_commands);
+            for (name, field) in fields {
+                name_commands(field, name == "advice", with_commands);
             }
         }
         Tree::Null | Tree::Boolean(_) | Tree::Number(_) | Tree::Text(_) => {}
@@ -282,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn the_state_of_an_actor_is_never_changed() {
+    fn the_data_of_the_user_is_never_changed() {
         let answer = json!({ "state": { "advice": "text", "failures": [] } });
         assert_eq!(brief("process.state", answer.clone()).0, answer);
     }

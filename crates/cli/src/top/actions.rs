@@ -103,7 +103,8 @@ pub(super) fn open_menu(model: &mut Model) {
     let mut actions: Vec<Action> = Vec::new();
     if let Some(finding) = selected_finding(model) {
         let changes = finding.next.iter().filter(|step| step.is_change());
-        actions.extend(changes.cloned().map(Action::Step));
+        let with_reason = |step: &Step| Step { reason: finding.summary.clone(), ..step.clone() };
+        actions.extend(changes.map(with_reason).map(Action::Step));
         actions.extend(acknowledgement(model, finding).map(Action::Step));
         actions.extend(silence(model, finding).map(Action::Step));
     } else if let Ok(victim) = selected_victim(model) {
@@ -177,6 +178,8 @@ fn acknowledgement(model: &Model, finding: &Finding) -> Option<Step> {
         method: String::from("POST"),
         path: request.path_and_query(),
         body: Some(json!({})),
+        operation: String::from("alert.acknowledge"),
+        reason: finding.summary.clone(),
     })
 }
 
@@ -188,6 +191,8 @@ fn silence(model: &Model, finding: &Finding) -> Option<Step> {
         method: String::from("POST"),
         path: String::from("/api/v1/health/silences"),
         body: Some(json!({ "alert": alert.id, "minutes": SILENCE_MINUTES })),
+        operation: String::from("silence.create"),
+        reason: finding.summary.clone(),
     })
 }
 

@@ -133,6 +133,10 @@ pub(super) struct Step {
     pub method: String,
     pub path: String,
     pub body: Option<serde_json::Value>,
+    pub operation: String,
+    /// The summary of the finding that offers the step.
+    #[serde(skip)]
+    pub reason: String,
 }
 
 impl Step {

@@ -410,10 +410,7 @@ fn forgotten_moment(node: &NodeName, oldest_ms: Option<i64>) -> OperationError {
         Some(second) => format!("its records begin at {}", time_of(second)),
         None => String::from("it has just started"),
     };
-    OperationError::new(
-        Code::Gone,
-        format!("node `{node}` does not remember that time: {reason}"),
-    )
+    OperationError::new(Code::Gone, format!("node `{node}` does not remember that time: {reason}"))
 }
 
 /// Returns true if an operation of the program has displaced the built-in operation with this name.

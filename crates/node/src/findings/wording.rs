@@ -2,6 +2,8 @@
 
 use arsenal_core::name::NodeName;
 
+pub use crate::callers::caller;
+
 /// Maximum number of names that a sentence lists. The rest is counted.
 const LISTED_MAX: usize = 5;
 
@@ -69,15 +71,6 @@ pub fn actors(number: u64, actor_type: &str) -> String {
     }
     let begins_with_vowel = actor_type.starts_with(['A', 'E', 'I', 'O', 'U']);
     format!("{} {actor_type} actor", if begins_with_vowel { "An" } else { "A" })
-}
-
-/// Formats the name of a caller for a sentence, as `the admin token`. Any other name is quoted.
-pub fn caller(name: &str) -> String {
-    match name {
-        // These names stand for the token file, and for a browser that has signed in with it.
-        "token" | "session" => String::from("the admin token"),
-        _ => format!("`{name}`"),
-    }
 }
 
 #[cfg(test)]

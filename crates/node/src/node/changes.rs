@@ -12,7 +12,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Node;
-use crate::findings::wording::caller;
+use crate::callers::caller;
 
 /// Maximum number of changes that a node remembers, beside its own start.
 const CHANGES_MAX: usize = 20;

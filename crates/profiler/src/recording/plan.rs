@@ -52,8 +52,8 @@ pub struct ProfilePlan {
     #[param(length(min = 1, max = 200))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<String>,
-    /// For the kind `cpu`: returns the samples from around this time (RFC 3339), which must be within the last 15
-    /// minutes. Needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
+    /// For the kind `cpu`: returns the samples from around this time, such as `5m` (that long ago). It must be within
+    /// the last 15 minutes. Needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
     #[param(length(max = 40))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,

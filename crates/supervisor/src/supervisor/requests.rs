@@ -3,6 +3,7 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use arsenal_core::{
+    address::address,
     error::{Code, OperationError},
     lean::{CollectInserting as _, from_json},
     membership::{Cluster as _, Ran, Verdict},
@@ -317,9 +318,10 @@ impl Supervisor {
 }
 
 pub(super) fn name_taken(name: &ProcessName) -> OperationError {
-    OperationError::conflict(format!("there is another child `{name}`")).suggest(
-        "choose another name, or delete that child first with `supervisor.terminate_child`",
-    )
+    let request = address("DELETE /api/v1/supervisor/children/{}", &[name]);
+    OperationError::conflict(format!("there is another child `{name}`")).suggest(format!(
+        "choose another name, or delete that child with `supervisor.terminate_child`: {request}"
+    ))
 }
 
 fn no_child(name: &ProcessName) -> OperationError {

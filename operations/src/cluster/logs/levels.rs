@@ -76,8 +76,7 @@ async fn reset_levels(context: NodeContext) -> Result<Vec<RaisedLevel>, Operatio
 
 /// Returns the duration, if the arguments are valid.
 fn check(has_actors: bool, duration: &str) -> Result<Duration, OperationError> {
-    let time = humantime::parse_duration(duration)
-        .ok()
+    let time = arsenal_core::time_text::parse_duration(duration)
         .filter(|time| (Duration::from_secs(1)..=RAISED_FOR_MAX).contains(time));
     let violations = [
         (!has_actors).then(|| Violation::of_body("type", "is required, unless `actor` is given")),

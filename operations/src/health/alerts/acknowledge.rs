@@ -40,7 +40,7 @@ async fn rehearse(
     _note: Option<String>,
 ) -> Result<Vec<NodeName>, OperationError> {
     if !Alerts::of(&context)?.firing().iter().any(|firing| firing.id == alert) {
-        let error = OperationError::not_found(format!("no alert `{alert}` fires"));
+        let error = OperationError::not_found(format!("no alert `{alert}` is firing"));
         return Err(error.suggest("`alert.list` lists the alerts that are firing"));
     }
     Ok(vec![context.node().clone()])

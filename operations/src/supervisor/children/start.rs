@@ -7,7 +7,7 @@ use arsenal_cluster::{
     node::RuntimeExt as _,
     supervisor::{ChildRow, DesiredChild, Placement, Strategy, check_child_size, new_child_name},
 };
-use arsenal_core::{lean::CollectInserting as _, prelude::*};
+use arsenal_core::{address::address, lean::CollectInserting as _, prelude::*};
 
 use super::has_child;
 
@@ -62,8 +62,10 @@ async fn rehearse_start(
     check_child_size(&desired)?;
     if has_child(&context, &name)? {
         let error = OperationError::conflict(format!("there is another child `{name}`"));
-        let advice = "choose another name, or delete that child with `supervisor.terminate_child`";
-        return Err(error.suggest(advice));
+        let request = address("DELETE /api/v1/supervisor/children/{}", &[&name]);
+        return Err(error.suggest(format!(
+            "choose another name, or delete that child with `supervisor.terminate_child`: {request}"
+        )));
     }
     Ok(runtime.node_for_child(&name, &desired).into_iter().collect())
 }

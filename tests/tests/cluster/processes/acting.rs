@@ -26,7 +26,7 @@ fn a_process_is_ended_in_each_way() {
         a.until(&stuck, "it hangs", |row| row["counts"]["handling"]["waits"] == true);
         let waits = a.delete(&format!("{stuck}?timeout_ms=1")).ok(200);
         assert_eq!(waits["ended"], false);
-        assert!(waits["detail"].as_str().unwrap().contains("mode=kill"), "{waits}");
+        assert!(waits["detail"].as_str().unwrap().contains("the mode `kill`"), "{waits}");
         let ended = a.delete(&format!("{stuck}?mode=kill")).ok(200);
         assert_eq!((&ended["ended"], &ended["status"]), (&json!(true), &json!("stopped")));
         a.until_gone(&stuck);

@@ -58,7 +58,7 @@ fn a_proposal_is_for_one_process_and_needs_the_right_to_its_call() {
     hang(a, "slow");
     let refused = a.post(&approval(&first), &json!({}));
     let reason =
-        format!("the process {} has ended or been replaced", first["process"].as_str().unwrap());
+        format!("the actor {} has ended or been replaced", first["process"].as_str().unwrap());
     assert!(refused.status == 409 && refused.text().contains(&reason), "{}", refused.text());
 
     until_outcome(a, "stuck-handler", "withdrawn");

@@ -102,7 +102,7 @@ fn a_run_whose_server_stops_answering_has_an_unknown_outcome() {
     });
     cluster.kill("a");
     let (_, err) = ended(child.wait_with_output().unwrap(), 6);
-    assert!(err.contains("is unknown") && err.contains(&format!("inspect-run {id}")), "{err}");
+    assert!(err.contains("is unknown") && err.contains(&format!("show-run {id}")), "{err}");
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn a_command_that_did_not_do_its_job_says_so() {
         let lines: Vec<&str> = out.lines().skip_while(|line| !line.contains("-nowhere")).collect();
         lines
             .iter()
-            .find(|line| line.contains("inspect-child"))
+            .find(|line| line.contains("child show"))
             .map(|line| (*line).to_owned())
             .ok_or_else(|| out.clone())
     });
@@ -129,7 +129,7 @@ fn a_command_that_did_not_do_its_job_says_so() {
 
     let (_, err) =
         arsenal(&cluster, r#"registry register here --name z --value {"a":[1,null]} -o toml"#, 1);
-    assert!(err.contains("`registry.register` ran") && err.contains("`value.a[1]`"), "{err}");
+    assert!(err.contains("`registry register` ran") && err.contains("`value.a[1]`"), "{err}");
     assert_eq!(arsenal(&cluster, "registry list --prefix z -o name", 0).0, "z\n");
 }
 

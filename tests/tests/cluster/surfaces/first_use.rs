@@ -124,7 +124,7 @@ fn durations_and_times_have_the_same_spellings_everywhere() {
     assert_eq!(row.split_whitespace().collect::<Vec<_>>(), ["handling_ms", "10000", "60000"]);
 
     for query in ["audit list --since", "log search --since", "health history --from"] {
-        for time in ["10m", "now", "2026-11-24T09:00+01:00", "1795510800"] {
+        for time in ["10m", "1H", "2026-11-24T09:00+01:00", "1795510800"] {
             json(&format!("{query} {time}"));
         }
     }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use clap::{Arg, Command};
 
-use super::Commands;
+use super::{Commands, is_looking};
 use crate::{
     catalogue::{Kind, Parameter, Place},
     commands::{flag, typed_operation},
@@ -25,7 +25,6 @@ const FLAGS: &[(&str, &[&str])] = &[
     ("--selector", &["--label"]),
     ("--sort-by", &["--sort", "--by"]),
     ("--tail", &["--limit", "--replay"]),
-    ("--to", &["--node"]),
     ("--yaml", &["--output=yaml"]),
     ("-A", &["--all"]),
     ("-L", &["--limit"]),
@@ -42,6 +41,12 @@ pub(super) fn corrected(
     // gh names the shell of its completions with a flag.
     if command.get_name() == "completions" && ["-s", "--shell"].contains(&unknown) {
         return Some(words.iter().filter(|word| *word != unknown).cloned().collect());
+    }
+    // A command of one word needs no verb: `findings list`.
+    let is_needless_verb = name_length == 1
+        && words.get(1).is_some_and(|second| second == unknown && is_looking(second));
+    if is_needless_verb && typed_operation(commands.catalogue, words).is_some() {
+        return Some(words.iter().take(1).chain(words.iter().skip(2)).cloned().collect());
     }
     if unknown.starts_with('-') {
         with_known_flag(command, words, unknown)

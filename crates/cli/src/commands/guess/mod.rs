@@ -16,7 +16,26 @@ use clap::{
 };
 
 pub(crate) use self::suggestions::refusal;
-use crate::catalogue::{Catalogue, Operation, Place};
+use crate::{
+    catalogue::{Catalogue, Operation, Place},
+    help,
+};
+
+/// The verbs of built-in changes, each with the words that can mean nothing else. Looser synonyms only lead to a suggestion.
+const EQUAL_CHANGES: [(&str, &[&str]); 12] = [
+    ("acknowledge", &["ack"]),
+    ("create", &["add", "new"]),
+    ("delete", &["del", "remove", "rm"]),
+    ("end", &["heal", "stop"]),
+    ("inject", &["add", "start"]),
+    ("move", &["migrate", "mv"]),
+    ("pause", &["suspend"]),
+    ("resume", &["unpause"]),
+    ("revoke", &["del", "delete", "remove", "rm"]),
+    ("send", &["message"]),
+    ("start", &["add", "create", "new", "spawn"]),
+    ("stop", &["abort", "cancel", "terminate"]),
+];
 
 /// The commands among which a guess chooses.
 #[derive(Clone, Copy)]
@@ -47,6 +66,13 @@ pub(crate) fn corrected(
         return Some([topic, &[String::from("--help")]].concat());
     }
     let typed = Typed::of(words);
+    if matches!(words, [topic, flag] if help::TOPICS.contains(&topic.as_str()) && flag == "--help")
+    {
+        return None;
+    }
+    if let Some(split) = commands.with_noun_apart(&typed) {
+        return Some(split);
+    }
     let guessed = phrases::translated(commands, &typed).or_else(|| match error.kind() {
         ErrorKind::InvalidSubcommand => commands.by_synonyms(&typed),
         _ => None,
@@ -87,6 +113,17 @@ impl Typed {
 }
 
 impl<'a> Commands<'a> {
+    /// Splits the second word of `describe actor/NAME`, as kubectl writes it.
+    fn with_noun_apart(self, typed: &Typed) -> Option<Vec<String>> {
+        let (noun, value) = typed.names.get(1)?.split_once('/')?;
+        if meant_below(self.whole, noun).is_none() || self.named_exactly(&typed.names).is_some() {
+            return None;
+        }
+        let mut names = typed.names.clone();
+        names.splice(1..2, [noun.to_owned(), value.to_owned()]);
+        Some([names, typed.flags.clone()].concat())
+    }
+
     /// Finds the command by the synonyms of its words, in either order.
     fn by_synonyms(self, typed: &Typed) -> Option<Vec<String>> {
         let first = typed.name(0)?;
@@ -94,12 +131,6 @@ impl<'a> Commands<'a> {
             let command = self.by_noun_alone(&first, typed)?;
             return Some(typed.with_command(&command, 1));
         };
-        // kubectl also takes `describe pod/NAME`.
-        if let Some((noun, value)) = typed.names.get(1)?.split_once('/') {
-            let mut names = typed.names.clone();
-            names.splice(1..2, [noun.to_owned(), value.to_owned()]);
-            return Some([names, typed.flags.clone()].concat());
-        }
         let has_value = typed.names.len() > 2;
         let command = self
             .by_noun_and_verb(&first, &second, has_value)
@@ -127,7 +158,10 @@ impl<'a> Commands<'a> {
             return is_looking(verb).then(|| group_name.to_owned());
         }
         let command_for = |verb: &str| {
-            meant_below(group, verb).map(|found| format!("{group_name} {}", found.get_name()))
+            let found = meant_below(group, verb)?.get_name();
+            let command = format!("{group_name} {found}");
+            let is_literal = found == verb && noun.starts_with(group_name);
+            (is_literal || self.may_be_called(&command, verb)).then_some(command)
         };
         if !is_looking(verb) {
             return command_for(verb);
@@ -142,17 +176,33 @@ impl<'a> Commands<'a> {
         candidates.clone().find(|command| takes_value(command) == has_value).or(command_for(verb))
     }
 
+    /// Returns true if a command may run although it was typed with other words, among them this verb.
+    ///
+    /// Any synonym will do for a read. In the domain of the user's program, `cancel` may not mean the same as `terminate`.
+    fn may_be_called(self, command: &str, typed_verb: &str) -> bool {
+        let Some(operation) = self.catalogue.called_by_words(command) else { return true };
+        if operation.details().effect() == Effect::Reads {
+            return true;
+        }
+        let verb = operation.command.verb.as_deref().unwrap_or_default();
+        let mut equal_verbs = EQUAL_CHANGES.iter().filter(|(own, _)| *own == verb);
+        let is_equal =
+            verb == typed_verb || equal_verbs.any(|(_, others)| others.contains(&typed_verb));
+        operation.is_built_in() && is_equal
+    }
+
     /// Returns the only read whose verb is this noun, as `remedy proposals` is for `proposals`.
     fn read_called(self, noun: &str) -> Option<String> {
         let mut verbs = meanings(noun);
-        verbs.push(format!("list-{noun}"));
+        verbs.extend([format!("list-{noun}"), format!("list-{noun}s")]);
         let has_verb = |operation: &&Operation| {
             let verb = operation.command.verb.as_ref().unwrap_or(&operation.command.group);
             verbs.contains(verb) || operation.verb() == noun
         };
-        let mut found = self.catalogue.operations().filter(has_verb);
+        let is_read = |operation: &&Operation| operation.details().effect() == Effect::Reads;
+        let mut found = self.catalogue.operations().filter(has_verb).filter(is_read);
         let only = found.next().filter(|_| found.next().is_none())?;
-        (only.details().effect() == Effect::Reads).then(|| only.command.to_string())
+        Some(only.command.to_string())
     }
 
     /// Returns false for a command that runs in the program itself, unless only its help is wanted.

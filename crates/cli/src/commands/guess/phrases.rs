@@ -20,8 +20,8 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor log", "log search --actor VALUE"),
     ("actor top", "health top"),
     ("actor tree", "supervisor trees"),
-    ("alert silence", "silence create --alert VALUE"),
-    ("alert mute", "silence create --alert VALUE"),
+    ("alert silence", "silence create --alert"),
+    ("alert mute", "silence create --alert"),
     ("auth login", "login"),
     ("auth logout", "logout"),
     ("auth status", "caller show"),
@@ -48,7 +48,11 @@ const PHRASES: &[(&str, &str)] = &[
     ("node top", "health metrics"),
     ("node uncordon", "supervisor undrain"),
     ("node undrain", "supervisor undrain"),
+    ("profile record", "profile create"),
+    ("profile start", "profile create"),
     ("profile cpu", "profile create --kind cpu"),
+    ("trace start", "trace create"),
+    ("backup take", "backup create"),
     ("run cancel", "operation cancel-run"),
     ("run view", "operation show-run"),
     ("api-resources", "operation list"),
@@ -68,9 +72,12 @@ const PHRASES: &[(&str, &str)] = &[
 /// The flags that turn a search in the log into a stream.
 const FOLLOW_FLAGS: [&str; 2] = ["-f", "--follow"];
 
+/// The flags by which the user says where a stream of events begins.
+const EVENT_CHOICES: [&str; 3] = ["--replay", "--since", "--tail"];
+
 /// Returns the command line for the first phrase that the typed words begin with.
 pub(super) fn translated(commands: Commands<'_>, typed: &Typed) -> Option<Vec<String>> {
-    // `rollout restart actor/stock` and `rollout status child/stock` mean the same without their first word.
+    // `rollout restart actor/stock` means the same without its first word.
     if typed.name(0)? == "rollout"
         && typed.names.len() > 2
         && commands.whole.find_subcommand("rollout").is_none()
@@ -113,6 +120,12 @@ fn is_arsenals(commands: Commands<'_>, command: &str) -> bool {
 
 /// Returns the command line that has a command in place of the first `phrase_length` typed words.
 fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
+    let chooses_events =
+        |flag: &String| EVENT_CHOICES.iter().any(|choice| flag.starts_with(choice));
+    let command = match command.strip_suffix(" --replay 20") {
+        Some(without_default) if typed.flags.iter().any(chooses_events) => without_default,
+        Some(_) | None => command,
+    };
     let mut words = typed.with_command(command, phrase_length);
     if command.ends_with(VALUE) {
         let placeholder_index = command.split(' ').count() - 1;

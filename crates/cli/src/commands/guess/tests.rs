@@ -47,6 +47,11 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("rollout restart actor/stock", "actor restart stock"),
         ("backup restore Cargo.toml", "backup restore --file Cargo.toml"),
         ("completion -s bash", "completions bash"),
+        ("events --replay 5", "cluster activity --replay 5"),
+        ("findings list", "findings"),
+        ("logs actor/q1", "log search --actor q1"),
+        ("logs mailer/1", "log search --actor mailer/1"),
+        ("drain node/b", "supervisor drain b"),
         ("get children", "child list"),
         ("problems", "findings"),
         ("get findings", "findings"),
@@ -98,15 +103,20 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
     // The two numbers could be taken in either order.
     understood("threshold set mailbox_depth 5 10").unwrap_err();
     understood("actor send stock --message get --force").unwrap_err();
+    for loose in ["actor record counter", "actor heal stock", "actor cast stock", "alert mute"] {
+        understood(loose).unwrap_err();
+    }
     understood("actor stop stock other").unwrap_err();
 }
 
 #[test]
-fn a_phrase_does_not_reach_an_operation_of_the_program() {
+fn no_phrase_and_no_synonym_leads_to_a_change_of_the_program() {
     let own = Operation::served("actor.stop".into(), String::new(), Details::default());
     let catalogue = Catalogue::default().overlaid(vec![own]);
     assert_eq!(understood_with(&catalogue, "stop actor").unwrap(), "actor stop");
     understood_with(&catalogue, "delete actor").unwrap_err();
+    understood_with(&catalogue, "actor cancel").unwrap_err();
+    understood_with(&catalogue, "process stop").unwrap_err();
 }
 
 #[test]

@@ -87,7 +87,8 @@ pub(crate) fn words_after_program(arguments: &[OsString]) -> Vec<String> {
 ///
 /// Only the commands of the group that the words name get their flags, because no other flag is parsed.
 pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) -> Command {
-    let typed_group = CommandWords::find(words).map(|typed| typed.group);
+    let typed = CommandWords::find(words);
+    let typed_group = typed.map(|typed| typed.group);
     let mut all_groups = groups(catalogue, typed_group);
     if !help::has_cluster(program) {
         all_groups = all_groups.into_iter().map(hide_cluster_flags).collect();
@@ -106,7 +107,9 @@ pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) 
         .subcommands(all_groups);
     let program = program.subcommands(top_level_groups).subcommand(call);
 
-    let program = help::with_examples_below(program, catalogue, typed_group);
+    let typed_words: Vec<&str> =
+        typed_group.into_iter().chain(typed.and_then(|typed| typed.verb)).collect();
+    let program = help::with_examples_at(program, catalogue, &typed_words);
     let overview = help::overview(&program, catalogue, help::Extent::OneScreen);
     program.override_help(overview)
 }

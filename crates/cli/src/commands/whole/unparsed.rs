@@ -39,7 +39,7 @@ pub(super) struct CommandWords<'a> {
     /// The word for the tag of the operation.
     pub(super) group: &'a str,
     /// The word for the verb, unless the command line ends after the group.
-    verb: Option<&'a str>,
+    pub(super) verb: Option<&'a str>,
 }
 
 impl<'a> CommandWords<'a> {

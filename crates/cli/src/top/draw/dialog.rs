@@ -15,6 +15,7 @@ use super::{
     },
     pen::{BOLD, FAINT, Pen},
 };
+use crate::commands::loss_by_built_in;
 
 /// The width of a question, with its frame.
 const QUESTION_WIDTH: u16 = 72;
@@ -59,7 +60,11 @@ pub(super) fn confirm(pen: &mut Pen<'_>, action: &Action, cluster: Option<&str>)
         Action::Kill(victim) => ("Kill", victim, kill_consequence(victim)),
         Action::Restart(victim) => ("Restart", victim, restart_consequence(victim)),
         Action::Step(step) => {
-            let lines = text::wrap(&step.label, columns);
+            let mut lines = text::wrap(&step.label, columns);
+            lines.extend(text::wrap(&format!("Because: {}", step.reason), columns));
+            if let Some(loss) = loss_by_built_in(&step.operation) {
+                lines.extend(text::wrap(loss, columns));
+            }
             let mut pen = open(pen, &format!("Do this{place}?"), QUESTION_WIDTH, lines.len() + 2);
             return finish_question(&mut pen, lines, "do it");
         }

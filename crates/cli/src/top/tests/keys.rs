@@ -99,13 +99,14 @@ fn the_menu_of_a_finding_has_its_steps_and_those_of_its_alert() {
     view.answers(Topic::Alerts, &json!({ "firing": [alert] }));
     for (keys, method, path) in [
         ("d1", Method::DELETE, "/api/v1/cluster/faults?between=b&between=c"),
-        ("d2", Method::POST, "/api/v1/health/alerts/link_cut%3Ab-c/acknowledge"),
-        ("A", Method::POST, "/api/v1/health/alerts/link_cut%3Ab-c/acknowledge"),
+        ("d2", Method::POST, "/api/v1/health/alerts/link_cut:b-c/acknowledge"),
+        ("A", Method::POST, "/api/v1/health/alerts/link_cut:b-c/acknowledge"),
         ("d3", Method::POST, "/api/v1/health/silences"),
     ] {
         view.types(keys);
         assert!(view.asked(Topic::Action).is_empty(), "{keys} has run without a question");
         view.answers(Topic::Rehearsal, &json!({}));
+        assert!(view.screen().contains("Because: b does not reach c"), "{}", view.screen());
         view.types("y");
         let request = view.asked(Topic::Action).remove(0);
         assert_eq!((request.method(), &*request.path_and_query()), (&method, path));

@@ -25,7 +25,7 @@ fn the_actor_that_holds_the_memory_is_named_when_memory_is_short() {
         "--yes",
     ]);
     let mut investigation =
-        Investigation::begin(&nodes, 0, "memory_short", &["Wishlist `wishlist/0`"]);
+        Investigation::begin(&nodes, 0, "memory_short", &["Wishlist actor `wishlist/0`"]);
     investigation.first_step_shows(&["wishlist/0", "state_bytes"]);
 }
 
@@ -39,7 +39,7 @@ fn the_actor_that_holds_the_memory_is_named_while_memory_rises() {
         0,
         Duration::from_mins(25),
         "growth",
-        &["Wishlist `wishlist/0`"],
+        &["Wishlist actor `wishlist/0`"],
     );
 }
 

@@ -97,7 +97,7 @@ fn the_head_of_an_answer_stays_out_of_its_json() {
     assert_eq!(created.stderr, "201 Created\nlocation: /albums/new\nx-album-count: 1\n");
     let whole = json!({ "status": 200, "headers": { "etag": "\"v1\"" }, "body": { "title": "x" } });
     assert_eq!(ada.json("album show x --include"), whole);
-    assert_eq!(ada.run("album like x").ok().stderr, "album.like: done\n");
+    assert_eq!(ada.run("album like x").ok().stderr, "album like: done\n");
 }
 
 #[test]
