@@ -30,7 +30,7 @@ pub(super) struct SearchFlags {
     #[arg(long, value_name = "FOLDER", default_value = "experiment-results")]
     pub(super) out: PathBuf,
 
-    /// File for a JUnit XML report with one test case for each seed
+    /// File for an XML report that CI servers read, with one test case for each seed
     #[arg(long, value_name = "FILE")]
     pub(super) junit: Option<PathBuf>,
 

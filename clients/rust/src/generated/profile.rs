@@ -134,8 +134,8 @@ pub struct ProfileCompareQuery {
 /// The body of [`Client::profile_create`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ProfileCreateBody {
-    /// For the kind `cpu`: returns the samples from around this time (RFC 3339), which must be
-    /// within the last 15 minutes. Needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
+    /// For the kind `cpu`: returns the samples from around this time, such as `5m` (that long ago).
+    /// It must be within the last 15 minutes. Needs `--always-profile` or `ARSENAL_ALWAYS_PROFILE`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
     /// The time for which to record, at most one minute, in ms.

@@ -88,7 +88,7 @@ pub(super) fn spelled(count: u64, unit: TimeUnit) -> String {
     if milliseconds == 0 {
         return String::from("0s");
     }
-    match WRITTEN_UNITS.iter().find(|(_, length)| milliseconds % length == 0) {
+    match WRITTEN_UNITS.iter().find(|(_, length)| milliseconds.is_multiple_of(*length)) {
         Some((symbol, length)) => format!("{}{symbol}", milliseconds / length),
         None => format!("{milliseconds}ms"),
     }

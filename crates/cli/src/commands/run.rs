@@ -22,6 +22,7 @@ use super::{
     connect::{Connection, connect},
     download::Destination,
     experiment,
+    file::BodySource,
     flags::CommonFlags,
     login::with_sign_in_advice,
     long, parameters,
@@ -122,8 +123,7 @@ pub(crate) async fn run(
     let batches = body
         .as_ref()
         .and_then(|body| Batches::of(&details, body, long_list, flags.request.skip_invalid));
-    let list = details.batched().and_then(|list| body.as_ref()?.get(&list.name)?.as_array());
-    let unbatched_count = list.filter(|_| batches.is_none()).map(Vec::len);
+    let unbatched_count = item_count(&details, body.as_ref()).filter(|_| batches.is_none());
     // Each batch gets a body of its own.
     let (request, upload) =
         body::encode(request, &details, body.filter(|_| batches.is_none()), files)?;
@@ -154,17 +154,27 @@ pub(crate) async fn run(
     if let Some(count) = unbatched_count.filter(|_| outcome.is_ok() && flags.request.dry_run) {
         call.note_valid_items(count);
     }
-    match (outcome, source) {
+    match outcome {
         // A program that reads the output gets the problem of the server unchanged.
-        (Err(failure), Some(source)) if call.flags.output.drops_data() => {
-            let failure = source.locate_mistakes(failure, &call.client, &details).await;
-            Err(with_sign_in_advice(failure, &call))
+        Err(failure) if call.flags.output.drops_data() => {
+            Err(explained(failure, source, &call).await)
         }
-        (Err(failure), None) if call.flags.output.drops_data() => {
-            Err(with_sign_in_advice(failure, &call))
-        }
-        (outcome, _) => outcome,
+        outcome => outcome,
     }
+}
+
+/// Returns the number of items in the list of a body, if the operation may send that list in batches.
+fn item_count(details: &Details, body: Option<&Value>) -> Option<usize> {
+    body?.get(&details.batched()?.name)?.as_array().map(Vec::len)
+}
+
+/// Adds to a failure the lines of the file that have mistakes, and the ways to sign in.
+async fn explained(failure: Failure, source: Option<BodySource>, call: &Call<'_>) -> Failure {
+    let failure = match source {
+        Some(source) => source.locate_mistakes(failure, &call.client, call.details).await,
+        None => failure,
+    };
+    with_sign_in_advice(failure, call)
 }
 
 /// Sends a read with a switch turned on. A server of an earlier release refuses that, and is asked again without it.

@@ -18,12 +18,18 @@ fn render(
     flags: &str,
     width: Option<usize>,
 ) -> Result<String, Failure> {
-    render_as(Origin::Program, false, schema, answer, flags, width)
+    render_as(Source { origin: Origin::Program, is_alone: false }, schema, answer, flags, width)
+}
+
+/// The server and the operation that an answer comes from.
+#[derive(Clone, Copy)]
+struct Source<'a> {
+    origin: Origin<'a>,
+    is_alone: bool,
 }
 
 fn render_as(
-    origin: Origin<'_>,
-    is_alone: bool,
+    Source { origin, is_alone }: Source<'_>,
     schema: &Value,
     answer: &str,
     flags: &str,
@@ -72,7 +78,9 @@ fn built_in_answers_fit_and_look_as_reviewed() {
             let operation = catalogue.get(&words.join(".").replace('-', "_")).unwrap();
             let schema = operation.answer_schema(&operation.details());
             let origin = Origin::BuiltIn(&operation.name, &catalogue);
-            let table = render_as(origin, false, &schema, &answer, "table", width).unwrap();
+            let table =
+                render_as(Source { origin, is_alone: false }, &schema, &answer, "table", width)
+                    .unwrap();
             let command = command.replacen(&words.join(" "), &operation.command.to_string(), 1);
             format!("$ arsenal {command}\n{table}")
         });
@@ -103,9 +111,15 @@ fn tables_of_a_program_without_a_cluster_name_no_node() {
             .map(|entry| entry.answer_schema(&entry.details()))
             .unwrap();
         let has_word = |is_alone| {
-            render_as(Origin::Program, is_alone, &schema, &sample(command), "table", None)
-                .unwrap()
-                .contains(word)
+            render_as(
+                Source { origin: Origin::Program, is_alone },
+                &schema,
+                &sample(command),
+                "table",
+                None,
+            )
+            .unwrap()
+            .contains(word)
         };
         assert_eq!([false, true].map(has_word), [true, false], "{word}");
     }

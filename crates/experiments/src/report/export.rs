@@ -15,7 +15,7 @@ use super::{ExperimentReplay, ExperimentSummary, ExperimentVerdict as Verdict, t
 pub enum ExperimentFormat {
     /// The replay, as one page that needs nothing but a browser.
     Html,
-    /// The verdict, as JUnit XML for CI servers.
+    /// The verdict, as the XML that CI servers read.
     Junit,
 }
 

@@ -73,10 +73,9 @@ pub(crate) fn corrected(
     if let Some(split) = commands.with_noun_apart(&typed) {
         return Some(split);
     }
-    let guessed = phrases::translated(commands, &typed).or_else(|| match error.kind() {
-        ErrorKind::InvalidSubcommand => commands.by_synonyms(&typed),
-        _ => None,
-    });
+    let is_unknown_command = error.kind() == ErrorKind::InvalidSubcommand;
+    let by_synonyms = || is_unknown_command.then(|| commands.by_synonyms(&typed)).flatten();
+    let guessed = phrases::translated(commands, &typed).or_else(by_synonyms);
     if let Some(guessed) = guessed {
         return commands.can_run(&guessed).then_some(guessed);
     }
@@ -172,8 +171,8 @@ impl<'a> Commands<'a> {
                 .called_by_words(command)
                 .is_some_and(|operation| operation.details().parameter_at(Place::Path).is_some())
         };
-        let candidates = [verb, "list", "show"].into_iter().filter_map(command_for);
-        candidates.clone().find(|command| takes_value(command) == has_value).or(command_for(verb))
+        let mut candidates = [verb, "list", "show"].into_iter().filter_map(command_for);
+        candidates.find(|command| takes_value(command) == has_value).or_else(|| command_for(verb))
     }
 
     /// Returns true if a command may run although it was typed with other words, among them this verb.

@@ -225,7 +225,11 @@ impl Life<'_> {
         match last_refusal.filter(|refusal| refusal.at.elapsed() < REFUSAL_COUNTS_FOR) {
             Some(refusal) => self.lose(LossCause::MoveFailed, here, &refusal.reason),
             None => {
-                self.lose(LossCause::NowhereToGo, here, "no other node took over the actor in time")
+                self.lose(
+                    LossCause::NowhereToGo,
+                    here,
+                    "no other node took over the actor in time",
+                );
             }
         }
     }
