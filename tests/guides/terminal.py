@@ -24,6 +24,9 @@ class Terminal:
     """A running script of bash, and its output."""
 
     def __init__(self, script: str, environment: dict[str, str]) -> None:
+        # A test that runs in the background of a shell ignores Ctrl-C. Its scripts would inherit
+        # that, but they inherit no handler.
+        signal.signal(signal.SIGINT, signal.default_int_handler)
         self._device, device_of_script = pty.openpty()
         termios.tcsetwinsize(self._device, ROWS_AND_COLUMNS)
         self._process = subprocess.Popen(
