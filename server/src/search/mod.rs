@@ -32,7 +32,7 @@ use arsenal_search::{
     seed::SeedJob,
 };
 use arsenal_service::equipment::{Planned, Title};
-use clap::{CommandFactory as _, Parser as _};
+use clap::{CommandFactory as _, FromArgMatches as _, Parser as _};
 use tokio::time::Instant;
 
 use self::flags::SearchFlags;
@@ -67,7 +67,10 @@ pub(crate) fn as_command(title: Title, arguments: &[OsString], program: ProgramP
     // The first argument is the name that the usage line shows.
     let mut flag_arguments = vec![OsString::from(format!("{} experiment search", title.name))];
     flag_arguments.extend(arguments.iter().skip(COMMAND_WORDS).cloned());
-    let flags = SearchFlags::parse_from(flag_arguments);
+    let example =
+        format!("Example:\n  {} experiment search experiments/lost-node.toml", title.name);
+    let matches = SearchFlags::command().after_help(example).get_matches_from(flag_arguments);
+    let flags = SearchFlags::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
 
     match run(&flags, SeedProcess::of_program(), program) {
         Ok(outcome) => {

@@ -37,7 +37,7 @@ fn a_process_is_ended_in_each_way() {
         assert_eq!((&drains["ended"], &drains["status"]), (&json!(false), &json!("draining")));
         assert!(drains["detail"].as_str().unwrap().contains("handled: 1"), "{drains}");
         let refused = a.send(&stuck, &json!("count")).problem(409, "conflict");
-        assert!(refused["detail"].as_str().unwrap().contains("draining"), "{refused}");
+        assert!(refused["detail"].as_str().unwrap().contains("accepts no new ones"), "{refused}");
         a.until_gone(&stuck);
 
         a.delete("/processes/c.1.2").problem(404, "not_found");
