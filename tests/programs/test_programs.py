@@ -288,7 +288,7 @@ class AnyRactor(unittest.TestCase):
             )
             # Nothing starts the actor again.
             self.assertEqual(run["verdict"], "failed", run)
-            self.assertIn("0 of 1 actors that match `slow` run", run["problem"])
+            self.assertIn("0 of 1 actors that match `slow` are running", run["problem"])
             report = program.fetch("GET", f"/api/v1/cluster/experiments/{run['id']}")
             self.assertIn('"name":"paused","holds":"sometimes","state":"held"', report)
             self.assertIn("killed", program.ask("GET", "/processes/slow")["detail"])
