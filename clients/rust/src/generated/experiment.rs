@@ -466,7 +466,7 @@ texts! {
 pub enum ExperimentFormat {
     /// The replay, as one page that needs nothing but a browser.
     Html,
-    /// The verdict, as JUnit XML for CI servers.
+    /// The verdict, as the XML that CI servers read.
     Junit,
     /// A value that this version of the client does not know.
     Other(String),
