@@ -7,11 +7,13 @@
 
 mod catalogue;
 mod commands;
+mod durations;
 mod error;
 #[doc(hidden)]
 pub mod experiments;
 mod harmless;
 mod help;
+mod losses;
 mod manual;
 #[cfg(feature = "cluster")]
 pub mod new;
@@ -28,10 +30,13 @@ pub mod top;
 #[cfg(test)]
 mod vocabulary_tests;
 mod waiting;
+mod wrapping;
 
+#[doc(hidden)]
+pub use commands::with_examples;
 pub use error::{Exit, Failure};
 #[doc(hidden)]
-pub use help::{standalone, with_examples};
+pub use help::standalone;
 pub use program::{is_ours, run};
 
 arsenal_core::own_crate!();

@@ -13,7 +13,7 @@ use clap::ArgMatches;
 use serde_json::{Map, Value, value::RawValue};
 
 use super::{
-    durations, exact,
+    exact,
     file::{self, BodyFile, BodySource, ExpectedFile},
     flags::RequestFlags,
     lines::Document,
@@ -23,6 +23,7 @@ use super::{
 };
 use crate::{
     catalogue::{Catalogue, Details, Kind, Parameter, Place},
+    durations,
     error::Failure,
 };
 

@@ -6,9 +6,10 @@
 use arsenal_client::{Problem, Violation};
 use serde_json::Value;
 
-use super::{durations, parameters};
+use super::parameters;
 use crate::{
     catalogue::{Details, Kind, Parameter, Place},
+    durations,
     error::Failure,
     harmless::plain,
 };

@@ -4,8 +4,8 @@ use std::{path::PathBuf, time::Duration};
 
 use clap::Args;
 
-use super::durations;
 use crate::{
+    durations,
     output::OutputFlags,
     settings::{CallerFlags, ServerFlags},
 };

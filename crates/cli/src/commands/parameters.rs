@@ -6,8 +6,9 @@ use clap::{
     error::ErrorKind,
 };
 
-use super::{completion, durations};
+use super::completion;
 use crate::catalogue::{Catalogue, Details, Kind, Parameter, Place};
+use crate::durations;
 
 /// The endings by which the description of a duration names its unit. A flag that takes `30s` has no use for them.
 const UNIT_PHRASES: [&str; 3] = [", in ms", ", in seconds", ", in minutes"];

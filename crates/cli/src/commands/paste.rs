@@ -9,9 +9,10 @@ use arsenal_core::path_template;
 use clap::Command;
 use percent_encoding::percent_decode_str;
 
-use super::{durations, whole::words_of};
+use super::whole::words_of;
 use crate::{
     catalogue::{Catalogue, Details, Kind, Operation, Place},
+    durations,
     harmless::is_harmful,
     output::Tree,
     settings::ServerFlags,

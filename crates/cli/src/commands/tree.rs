@@ -3,10 +3,11 @@
 use arsenal_core::{effect::Effect, vocabulary::CommandName};
 use clap::{Arg, Args as _, Command};
 
-use super::{confirm::loss_by, experiment, flags::CommonFlags, parameters};
+use super::{experiment, flags::CommonFlags, parameters};
 use crate::{
     catalogue::{Audience, Callers, Catalogue, Details, NamedOperation, Operation, Place},
     help,
+    losses::loss_by,
     offer::SEARCH,
 };
 

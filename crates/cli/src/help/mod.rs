@@ -1,15 +1,11 @@
-//! The help of the command line: its first page, the sentence of each group, and the examples.
+//! The help of the command line: its first page, and the sentence of each group.
 
-mod examples;
 mod overview;
 mod sections;
 
 use clap::{ArgGroup, Command};
-use unicode_width::UnicodeWidthStr as _;
 
-pub use self::examples::with_examples;
 pub(crate) use self::{
-    examples::with_examples_at,
     overview::{Extent, overview},
     sections::sentence_of_group,
 };
@@ -71,20 +67,4 @@ pub(crate) fn topic(name: &str, whole: &Command, catalogue: &Catalogue) -> Optio
         }
         _ => None,
     }
-}
-
-/// Breaks a text into lines of this width.
-pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if line.is_empty() || line.width() + word.width() < width => {
-                let space = if line.is_empty() { "" } else { " " };
-                line.push_str(space);
-                line.push_str(word);
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

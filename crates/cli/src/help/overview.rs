@@ -5,11 +5,11 @@ use clap::Command;
 use super::{
     has_cluster,
     sections::{SECTIONS, Section},
-    wrapped,
 };
 use crate::{
     catalogue::Catalogue,
     output::{OutputFlags, Screen},
+    wrapping::wrapped,
 };
 
 /// The number of columns of a screen.

@@ -5,7 +5,7 @@
 use anstyle::AnsiColor;
 
 use super::{TableOptions, line::cell, rows::Rows, stack, tree::Tree, units::readable};
-use crate::{harmless::plain, help::wrapped};
+use crate::{harmless::plain, wrapping::wrapped};
 
 /// The fields by which a row is recognised as a finding.
 const FINDING_FIELDS: [&str; 5] = ["level", "summary", "evidence", "advice", "next"];

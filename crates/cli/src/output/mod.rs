@@ -35,7 +35,7 @@ pub(crate) use screen::{Screen, say, write, write_bytes};
 pub(crate) use tree::Tree;
 
 use self::{briefs::Brief, rows::Rows, sections::Section};
-use crate::{catalogue::Catalogue, error::Failure, harmless::plain_lines, help::wrapped};
+use crate::{catalogue::Catalogue, error::Failure, harmless::plain_lines, wrapping::wrapped};
 
 /// The paths of values that say something only in a cluster.
 const CLUSTER_ONLY_PATHS: [&str; 4] = ["node", "nodes", "looked_at.nodes", "looked_at.sandboxes"];

@@ -13,7 +13,7 @@ use super::{
     sections::{Field, Section},
     wording,
 };
-use crate::help::wrapped;
+use crate::wrapping::wrapped;
 
 /// Number of spaces between two columns.
 const GAP: usize = 2;

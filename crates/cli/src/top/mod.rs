@@ -24,7 +24,7 @@ use std::{io::IsTerminal as _, time::Duration};
 
 use arsenal_client::{Client, Error, Request};
 
-use crate::commands::durations;
+use crate::durations;
 use model::Model;
 pub use model::Page;
 use query::Filter;

@@ -109,7 +109,7 @@ pub(crate) fn whole(program: &Command, catalogue: &Catalogue, words: &[String]) 
 
     let typed_words: Vec<&str> =
         typed_group.into_iter().chain(typed.and_then(|typed| typed.verb)).collect();
-    let program = help::with_examples_at(program, catalogue, &typed_words);
+    let program = super::examples::with_examples_at(program, catalogue, &typed_words);
     let overview = help::overview(&program, catalogue, help::Extent::OneScreen);
     program.override_help(overview)
 }

@@ -15,7 +15,7 @@ use super::{
     },
     pen::{BOLD, FAINT, Pen},
 };
-use crate::commands::loss_by_built_in;
+use crate::losses::loss_by_built_in;
 
 /// The width of a question, with its frame.
 const QUESTION_WIDTH: u16 = 72;

@@ -32,14 +32,14 @@ pub(crate) fn parsed(text: &str) -> Result<Duration, &'static str> {
 /// # Errors
 ///
 /// As for [`parsed`].
-pub(super) fn checked(text: &str) -> Result<String, &'static str> {
+pub(crate) fn checked(text: &str) -> Result<String, &'static str> {
     parsed(text).map(|_| text.to_owned())
 }
 
 /// Returns the number of whole units in a duration; `None` if the text is no duration with a unit.
 ///
 /// A part of a unit counts as a whole one, and a note says so.
-pub(super) fn count(text: &str, unit: TimeUnit) -> Option<u64> {
+pub(crate) fn count(text: &str, unit: TimeUnit) -> Option<u64> {
     let nanoseconds = parse_duration(text)?.as_nanos();
     let unit_nanoseconds = unit.length().as_nanos();
     let count = u64::try_from(nanoseconds.div_ceil(unit_nanoseconds)).unwrap_or(u64::MAX);
@@ -50,7 +50,7 @@ pub(super) fn count(text: &str, unit: TimeUnit) -> Option<u64> {
 }
 
 /// Converts the durations within a body, which may come from a file or from a flag with several fields.
-pub(super) fn count_in_body(body: &mut Value, details: &Details) {
+pub(crate) fn count_in_body(body: &mut Value, details: &Details) {
     for parameter in details.parameters.iter().filter(|parameter| parameter.place == Place::Field) {
         if let Some(field) = body.get_mut(&parameter.name) {
             count_within(field, &parameter.name, &parameter.kind);
@@ -83,7 +83,7 @@ fn count_within(value: &mut Value, name: &str, kind: &Kind) {
 }
 
 /// Returns a number of units as a duration, in the largest unit that keeps it whole.
-pub(super) fn spelled(count: u64, unit: TimeUnit) -> String {
+pub(crate) fn spelled(count: u64, unit: TimeUnit) -> String {
     let milliseconds = u128::from(count) * unit.length().as_millis();
     if milliseconds == 0 {
         return String::from("0s");
@@ -95,7 +95,7 @@ pub(super) fn spelled(count: u64, unit: TimeUnit) -> String {
 }
 
 /// Writes each bare number of a text, such as `1 to 60000`, as a duration.
-pub(super) fn with_units(text: &str, unit: TimeUnit) -> String {
+pub(crate) fn with_units(text: &str, unit: TimeUnit) -> String {
     let words: Vec<&str> = text.split(' ').collect();
     let unit_words = ["ms", "s", "seconds", "minutes"];
     let has_own_units = words.iter().any(|word| unit_words.contains(&word.trim_end_matches(',')));
