@@ -15,10 +15,6 @@ const UNIX_SECONDS: Range<i64> = 1_000_000_000..5_000_000_000;
 /// The names that stand for the offset zero.
 const UTC_NAMES: [&str; 3] = ["Z", "UTC", "GMT"];
 
-/// Maximum length of the text of a duration. `humantime` panics on some sums beyond 2^64 seconds, which only a longer
-/// text can express.
-const DURATION_BYTES_MAX: usize = 24;
-
 /// The spellings of a time, for the error about a text that has none of them.
 pub const TIME_SPELLINGS: &str =
     "a time such as `2026-11-24 09:00 +01:00`, or a duration before now such as `10m`";
@@ -46,9 +42,16 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
     parse_bounded_duration(text).or_else(|| parse_bounded_duration(&text.to_lowercase()))
 }
 
+/// Reads a duration with `humantime`, which panics if the terms add up to exactly 2^64 seconds. So this checks the sum first.
 fn parse_bounded_duration(text: &str) -> Option<Duration> {
-    if text.len() > DURATION_BYTES_MAX {
-        return None;
+    let mut sum = Duration::ZERO;
+    let mut rest = text;
+    while !rest.is_empty() {
+        let from_unit = rest.trim_start_matches(|character: char| !character.is_alphabetic());
+        let after_unit = from_unit.trim_start_matches(char::is_alphabetic);
+        let term = rest.strip_suffix(after_unit)?;
+        sum = sum.checked_add(humantime::parse_duration(term).ok()?)?;
+        rest = after_unit;
     }
     humantime::parse_duration(text).ok()
 }
@@ -186,6 +189,22 @@ mod tests {
         assert_eq!(parse_time_or_age("900y", now_ms), Some(0));
         assert_eq!(parse_time_or_age("10", now_ms), None);
         assert_eq!(parse_time_or_age("18446744073709551615s1000ms", now_ms), None);
+    }
+
+    #[test]
+    fn a_duration_may_be_written_out_in_several_units() {
+        let written_out = "1 hour 30 minutes 15 seconds";
+        assert_eq!(parse_duration(written_out), Some(Duration::from_secs(5_415)));
+        assert_eq!(parse_duration("18446 74407 37095 51615s 1000ms"), None);
+    }
+
+    #[test]
+    fn neither_the_length_of_a_duration_nor_its_digits_are_limited() {
+        let many_digits = "1hour 30minutes 1500000000ns";
+        assert_eq!(parse_duration(many_digits), Some(Duration::from_millis(5_401_500)));
+        assert_eq!(parse_duration(&"1.5s ".repeat(100)), Some(Duration::from_secs(150)));
+        assert_eq!(parse_duration("0"), Some(Duration::ZERO));
+        assert_eq!([parse_duration(""), parse_duration("1s0")], [None, None]);
     }
 
     #[test]

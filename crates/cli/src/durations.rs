@@ -22,7 +22,7 @@ const DURATION_MAX: Duration = Duration::from_hours(100 * 365 * 24);
 /// # Errors
 ///
 /// The text is no duration with a unit.
-pub(crate) fn parsed(text: &str) -> Result<Duration, &'static str> {
+pub fn parsed(text: &str) -> Result<Duration, &'static str> {
     let duration = parse_duration(text).map(|duration| duration.min(DURATION_MAX));
     duration.ok_or("write a duration with its unit, such as 500ms, 30s, 5m, 2h or 7d")
 }

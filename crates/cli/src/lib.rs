@@ -34,6 +34,8 @@ mod wrapping;
 
 #[doc(hidden)]
 pub use commands::with_examples;
+#[doc(hidden)]
+pub use durations::parsed as duration_of_flag;
 pub use error::{Exit, Failure};
 #[doc(hidden)]
 pub use help::standalone;

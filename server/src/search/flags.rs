@@ -2,6 +2,7 @@
 
 use std::{path::PathBuf, time::Duration};
 
+use arsenal_cli::duration_of_flag;
 use arsenal_experiments::file::SEED_MAX;
 use arsenal_service::logs::LogFilter;
 use clap::{Parser, value_parser};
@@ -43,11 +44,11 @@ pub(super) struct SearchFlags {
     pub(super) repeat_every: u64,
 
     /// Time limit for shrinking a failure
-    #[arg(long, value_name = "TIME", default_value = "2m", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "DURATION", default_value = "2m", value_parser = duration_of_flag)]
     pub(super) shrink_for: Duration,
 
     /// Real time that one virtual second may take, before the seed counts as hung
-    #[arg(long, value_name = "TIME", default_value = "20s", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "DURATION", default_value = "20s", value_parser = duration_of_flag)]
     pub(super) hung_after: Duration,
 
     /// Number of seeds to run in parallel [default: one for each processor]

@@ -2,7 +2,7 @@
 
 use std::{borrow::Cow, fmt};
 
-use arsenal_core::duration::milliseconds;
+use arsenal_core::{duration::milliseconds, time_text::parse_duration};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 use serde_json::Value;
@@ -71,9 +71,8 @@ impl<'de> Deserialize<'de> for Span {
 
 /// Parses a time with a unit, in upper or lower case.
 fn parse(text: &str) -> Option<Span> {
-    // To humantime, `M` is a month and `m` a minute.
-    let text = text.trim().to_lowercase();
-    let duration = humantime::parse_duration(&text).ok()?;
+    // Elsewhere `M` is a month, but no experiment takes that long.
+    let duration = parse_duration(&text.to_lowercase())?;
     Some(Span::from_millis(milliseconds(duration)))
 }
 

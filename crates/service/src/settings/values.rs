@@ -6,7 +6,7 @@ use std::{
     time::Duration,
 };
 
-use arsenal_core::lean::SharedSort as _;
+use arsenal_core::{lean::SharedSort as _, time_text::parse_duration};
 
 use super::Settings;
 
@@ -67,7 +67,7 @@ pub fn path(text: &str) -> Option<PathBuf> {
 pub fn duration(text: &str) -> Option<Duration> {
     match text.parse() {
         Ok(seconds) => Some(Duration::from_secs(seconds)),
-        Err(_) => humantime::parse_duration(text).ok(),
+        Err(_) => parse_duration(text),
     }
 }
 
