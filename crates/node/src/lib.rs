@@ -10,7 +10,6 @@ pub mod acting;
 pub mod alerts;
 mod assembly;
 mod background;
-mod callers;
 pub mod component;
 pub mod dry_run;
 pub mod findings;

@@ -3,6 +3,7 @@
 
 use std::sync::LazyLock;
 
+use arsenal_core::vocabulary::is_admin_token;
 use serde_json::Value;
 
 use super::answers::{Counts, Finding, Node, Process, Quorum};
@@ -229,9 +230,10 @@ pub(super) fn tell(change: &Value) -> (Level, String) {
         "link_healed" => (Level::Ok, format!("The connection to {node} is no longer cut")),
         "events_missed" => (Level::Plain, String::from("Earlier events are no longer available")),
         "changed" => {
-            let by = match text("by") {
-                "token" | "session" => String::from("The admin token"),
-                _ => first(&["by"]),
+            let by = if is_admin_token(text("by")) {
+                String::from("The admin token")
+            } else {
+                first(&["by"])
             };
             let outcome = text("outcome");
             let is_done = matches!(outcome, "" | "ok");

@@ -1,8 +1,7 @@
 //! Formatting of numbers, lists, times and callers for sentences.
 
 use arsenal_core::name::NodeName;
-
-pub use crate::callers::caller;
+pub use arsenal_core::vocabulary::caller;
 
 /// Maximum number of names that a sentence lists. The rest is counted.
 const LISTED_MAX: usize = 5;

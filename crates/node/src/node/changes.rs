@@ -7,12 +7,12 @@ use arsenal_core::{
     locks::IgnorePoison as _,
     name::NodeName,
     telemetry::{ChangeLog, ChangeMade},
+    vocabulary::caller,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Node;
-use crate::callers::caller;
 
 /// Maximum number of changes that a node remembers, beside its own start.
 const CHANGES_MAX: usize = 20;
@@ -20,9 +20,18 @@ const CHANGES_MAX: usize = 20;
 /// The pause after which the same change counts as a new one, in ms.
 const REPEATED_WITHIN_MS: i64 = 60_000;
 
-/// The beginnings of the names of operations that only look at a problem.
-const INVESTIGATIONS: [&str; 7] =
-    ["alert.", "log.", "process.measure", "process.trace", "profile.", "silence.", "trace."];
+/// The beginnings of the names of operations that only look at the program or at a problem.
+const INVESTIGATIONS: [&str; 9] = [
+    "alert.",
+    "experiment.plan",
+    "log.",
+    "process.measure",
+    "process.trace",
+    "profile.",
+    "silence.",
+    "supervisor.backup",
+    "trace.",
+];
 
 /// Something that changed shortly before a problem began. It need not be the cause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

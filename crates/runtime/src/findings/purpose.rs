@@ -1,5 +1,6 @@
 //! Links that an operator has cut on purpose. Nothing is wrong with the network there.
 
+use arsenal_core::vocabulary::is_admin_token;
 use arsenal_membership::partitions::Pair;
 use arsenal_node::findings::wording::{caller, span};
 
@@ -20,9 +21,10 @@ pub(super) fn told(mut found: Finding, facts: &Facts, pairs: &[&Pair]) -> Findin
 
 /// Says who injected a fault. If only the credential is known, it names that instead.
 fn describe_origin(caller_name: &str) -> String {
-    match caller_name {
-        "token" | "session" => format!("with {}", caller(caller_name)),
-        _ => format!("by {caller_name}"),
+    if is_admin_token(caller_name) {
+        format!("with {}", caller(caller_name))
+    } else {
+        format!("by {caller_name}")
     }
 }
 
