@@ -12,7 +12,7 @@ use serde_json::{
 };
 use tokio::time::Instant;
 
-use super::{blame, run::Call};
+use super::{blame, call::Call};
 use crate::{
     catalogue::{Details, Parameter},
     error::{Exit, Failure},

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal as _, Write as _};
 
 use arsenal_core::effect::Effect;
 
-use super::run::Call;
+use super::call::Call;
 use crate::{
     catalogue::Place,
     error::Failure,

@@ -4,7 +4,7 @@
 
 use arsenal_client::{Client, Request};
 
-use super::{flags::CommonFlags, run::SIMULATED, size};
+use super::{call::SIMULATED, flags::CommonFlags, size};
 use crate::{
     catalogue::{Audience, Callers},
     error::{Exit, Failure},

@@ -3,7 +3,7 @@
 use http::{HeaderMap, header::SET_COOKIE};
 use serde_json::Value;
 
-use super::run::Call;
+use super::call::Call;
 use crate::{
     catalogue::{Carrier, Scheme},
     error::Failure,

@@ -7,7 +7,7 @@ use arsenal_core::{duration::milliseconds, lean::from_json};
 use http::HeaderMap;
 use tokio::time::{Sleep, sleep};
 
-use super::{issued, run::Call};
+use super::{call::Call, issued};
 use crate::{
     error::{Exit, Failure},
     output::{Tree, units::span},

@@ -5,6 +5,8 @@ mod arguments;
 mod batches;
 mod blame;
 mod body;
+mod call;
+mod checks;
 #[cfg(feature = "cluster")]
 pub(crate) mod cluster;
 mod completion;

@@ -12,7 +12,7 @@ use percent_encoding::percent_decode_str;
 use serde_json::Value;
 use tokio::time::timeout;
 
-use super::{download::Destination, issued, pages, run::Call};
+use super::{call::Call, download::Destination, issued, pages};
 use crate::{
     catalogue::{Carrier, NO_CONTENT, Response, is_json, is_redirect},
     error::{Exit, Failure},

@@ -3,7 +3,7 @@
 use arsenal_client::About;
 use arsenal_core::{answer::Shortfall, effect::Effect, schema::SchemaView};
 
-use super::{pages, run::Call, size::is_from_cluster};
+use super::{call::Call, pages, size::is_from_cluster};
 use crate::{
     error::{Exit, Failure},
     output::{Tree, cell, is_empty, say},

@@ -8,11 +8,11 @@ use arsenal_client::About;
 use futures_util::future::join_all;
 
 use super::{
+    call::Call,
     connect::{Connection, Route},
     flags::CommonFlags,
     pages,
     report::shortfall,
-    run::Call,
 };
 use crate::{
     catalogue::{Callers, Details, Operation, now},

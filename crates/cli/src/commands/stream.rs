@@ -6,7 +6,7 @@ use arsenal_core::{answer::EVENTS_MEDIA_TYPE, lean::from_json};
 use futures_util::StreamExt as _;
 use tokio::time::{sleep, timeout};
 
-use super::run::Call;
+use super::call::Call;
 use crate::{
     error::{Exit, Failure},
     harmless::plain,

@@ -7,7 +7,7 @@ use console::Term;
 use crate::{
     catalogue::{Carrier, Scheme},
     commands::{
-        blame::asks_for_credential, issued::say_signed_in, paste::CommandWriter, run::Call,
+        blame::asks_for_credential, call::Call, issued::say_signed_in, paste::CommandWriter,
         secrets::has_terminal,
     },
     error::Failure,
