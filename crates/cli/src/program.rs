@@ -62,7 +62,7 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
     let code = match chosen(program, &catalogue, &matches) {
         Some((operation, matches)) => {
             if parsed.is_guessed && io::stderr().is_terminal() {
-                say(format_args!("understood as `{}`", operation.command));
+                say(format_args!("{}", commands::guess::note(operation, &parsed.words)));
             }
             let running = commands::run_operation(program, &catalogue, operation, matches);
             let done = runtime.block_on(running);

@@ -28,6 +28,7 @@ pub(crate) fn print(
         if [ErrorKind::UnknownArgument, ErrorKind::MissingRequiredArgument].contains(&error.kind())
         {
             print_examples(program, catalogue, words);
+            print_verbs_if_missing(program, catalogue, words);
         }
         hint_at_file_flag(catalogue, words, error);
         return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(Exit::Usage as u8));
@@ -58,6 +59,16 @@ pub(crate) fn print_examples(program: &Command, catalogue: &Catalogue, words: &[
     }
 }
 
+/// Lists the commands of a group that was typed with flags, but without a verb.
+fn print_verbs_if_missing(program: &Command, catalogue: &Catalogue, words: &[String]) {
+    let [name, second, ..] = words else { return };
+    let whole = whole(program, catalogue, words);
+    let group = whole.find_subcommand(name).filter(|group| group.has_subcommands());
+    if let Some(group) = group.filter(|_| second.starts_with('-')) {
+        say(format_args!("\n{}", guess::verbs_of(program.get_name(), group)));
+    }
+}
+
 /// Names the choices of servers, as an unknown command may be an operation of a server that was not asked.
 fn hint_at_server(words: &[String]) {
     let flags = server_flags(words);
@@ -70,14 +81,19 @@ fn hint_at_server(words: &[String]) {
     }
 }
 
-/// Names the flag for files, if a file was typed without that flag for an operation that can take one.
+/// Names the flag for files, if a file was typed without that flag, or with an unknown one, for an operation that can take one.
 fn hint_at_file_flag(catalogue: &Catalogue, words: &[String], error: &clap::Error) {
-    let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidArg) else { return };
-    let path = Path::new(word);
-    let is_file = !word.starts_with('-') && (path.extension().is_some() || path.is_file());
+    let Some(ContextValue::String(unknown)) = error.get(ContextKind::InvalidArg) else { return };
+    let mut from_unknown = words.iter().skip_while(|word| *word != unknown);
+    let file = if unknown.starts_with('-') {
+        from_unknown.nth(1).filter(|value| Path::new(value).is_file())
+    } else {
+        let path = Path::new(unknown);
+        (path.extension().is_some() || path.is_file()).then_some(unknown)
+    };
     let operation = commands::typed_operation(catalogue, words);
     let takes_file = operation.is_some_and(|operation| operation.details().has_body());
-    if error.kind() == ErrorKind::UnknownArgument && is_file && takes_file {
-        say(format_args!("\nTo take the values from a file, write `-f {word}`."));
+    if let Some(file) = file.filter(|_| error.kind() == ErrorKind::UnknownArgument && takes_file) {
+        say(format_args!("\nTo take the values from a file, write `-f {file}`."));
     }
 }

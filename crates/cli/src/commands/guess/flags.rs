@@ -17,14 +17,17 @@ const FLAGS: &[(&str, &[&str])] = &[
     ("--for", &["--duration"]),
     ("--force", &["--mode=kill"]),
     ("--format", &["--output"]),
+    ("--from", &["--since"]),
     ("--grace-period", &["--grace"]),
     ("--grep", &["--text"]),
     ("--json", &["--output=json"]),
+    ("--read-only", &["--role=read"]),
     ("--replicas", &["--count"]),
     ("--search", &["--text"]),
     ("--selector", &["--label"]),
     ("--sort-by", &["--sort", "--by"]),
     ("--tail", &["--limit", "--replay"]),
+    ("--to", &["--until", "--node"]),
     ("--yaml", &["--output=yaml"]),
     ("-A", &["--all"]),
     ("-L", &["--limit"]),
@@ -111,6 +114,8 @@ fn with_flag_for_values(
     let missing: Vec<&Parameter> = details.parameters.iter().filter(is_missing).collect();
     let parameter = match missing.as_slice() {
         [only] => only,
+        // The one value of a search is its text.
+        [] if operation.name == "log.search" => details.parameter("text")?,
         several => several.iter().find(|parameter| parameter.name == "name")?,
     };
     if values.len() > 1 && !matches!(parameter.kind, Kind::List(_)) {

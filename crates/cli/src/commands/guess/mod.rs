@@ -15,7 +15,7 @@ use clap::{
     error::{ContextKind, ContextValue, ErrorKind},
 };
 
-pub(crate) use self::suggestions::refusal;
+pub(crate) use self::suggestions::{refusal, verbs_of};
 use crate::{
     catalogue::{Catalogue, Operation, Place},
     help,
@@ -83,6 +83,16 @@ pub(crate) fn corrected(
         return None;
     };
     flags::corrected(commands, words, argument)
+}
+
+/// Says which command a guess runs. The values are left out, because they may be secret.
+pub(crate) fn note(operation: &Operation, words: &[String]) -> String {
+    let command = &operation.command;
+    // A name after `logs` is taken for an actor, but may have been meant as a node.
+    if operation.tag() == "log" && words.iter().any(|word| word == "--actor") {
+        return format!("understood as `{command} --actor NAME`; for a node, use `--node NAME`");
+    }
+    format!("understood as `{command}`")
 }
 
 /// A command line, divided at its first flag.

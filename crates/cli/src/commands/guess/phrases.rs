@@ -8,6 +8,9 @@ use crate::catalogue::Operation;
 /// Stands in a command for the value that follows the typed phrase. Without such a value, it is left out with its flag.
 const VALUE: &str = "VALUE";
 
+/// The command for the recent events. They come as a stream, which has no end of its own.
+const EVENTS: &str = "cluster activity";
+
 /// Typed phrases with their commands. The first phrase that fits wins.
 ///
 /// In a phrase of two words, the first word may also be typed as a synonym, and the two in either order. The second word is
@@ -18,6 +21,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor rm", "actor stop"),
     ("actor logs", "log search --actor VALUE"),
     ("actor log", "log search --actor VALUE"),
+    ("actor move", "child move"),
     ("actor top", "health top"),
     ("actor tree", "supervisor trees"),
     ("alert silence", "silence create --alert"),
@@ -36,8 +40,8 @@ const PHRASES: &[(&str, &str)] = &[
     ("config view", "context show"),
     ("context current", "context show"),
     ("context switch", "context use"),
-    ("event get", "cluster activity --replay 20"),
-    ("event list", "cluster activity --replay 20"),
+    ("event get", EVENTS),
+    ("event list", EVENTS),
     ("experiment start", "experiment run"),
     ("log get", "log search --actor VALUE"),
     ("log list", "log search"),
@@ -59,7 +63,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("cluster-info", "status"),
     ("completion", "completions"),
     ("drain", "supervisor drain"),
-    ("events", "cluster activity --replay 20"),
+    ("events", EVENTS),
     ("explain", "operation show"),
     ("health", "status"),
     ("logs", "log search --actor VALUE"),
@@ -71,6 +75,9 @@ const PHRASES: &[(&str, &str)] = &[
 
 /// The flags that turn a search in the log into a stream.
 const FOLLOW_FLAGS: [&str; 2] = ["-f", "--follow"];
+
+/// The flags by which the user asks for events as they happen.
+const WATCH_FLAGS: [&str; 4] = ["-f", "--follow", "-w", "--watch"];
 
 /// The flags by which the user says where a stream of events begins.
 const EVENT_CHOICES: [&str; 3] = ["--replay", "--since", "--tail"];
@@ -120,12 +127,9 @@ fn is_arsenals(commands: Commands<'_>, command: &str) -> bool {
 
 /// Returns the command line that has a command in place of the first `phrase_length` typed words.
 fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
-    let chooses_events =
-        |flag: &String| EVENT_CHOICES.iter().any(|choice| flag.starts_with(choice));
-    let command = match command.strip_suffix(" --replay 20") {
-        Some(without_default) if typed.flags.iter().any(chooses_events) => without_default,
-        Some(_) | None => command,
-    };
+    if command == EVENTS {
+        return for_events(typed.with_command(command, phrase_length));
+    }
     let mut words = typed.with_command(command, phrase_length);
     if command.ends_with(VALUE) {
         let placeholder_index = command.split(' ').count() - 1;
@@ -143,6 +147,23 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
         if words.get(2).is_some_and(|word| !word.starts_with('-')) {
             words.insert(2, String::from("--actor"));
         }
+    }
+    words
+}
+
+/// Completes the command for events so that it acts as in kubectl: it prints the recent ones and ends, unless it is to watch.
+fn for_events(mut words: Vec<String>) -> Vec<String> {
+    let has_any = |flags: &[&str]| {
+        words.iter().any(|word| flags.iter().any(|flag| word.split('=').next() == Some(flag)))
+    };
+    let has_beginning = has_any(&EVENT_CHOICES);
+    let is_end_chosen = has_any(&WATCH_FLAGS) || has_any(&["--timeout"]);
+    words.retain(|word| !WATCH_FLAGS.contains(&word.as_str()));
+    if !has_beginning {
+        words.push(String::from("--replay=20"));
+    }
+    if !is_end_chosen {
+        words.push(String::from("--timeout=2s"));
     }
     words
 }

@@ -26,6 +26,7 @@ const CLOSEST: &[(&str, &[&str])] = &[
     ("dashboard", &["top", "dev"]),
     ("exec", &["actor send"]),
     ("init", &["new app", "new observer"]),
+    ("join", &["serve"]),
     ("kill", &["actor stop", "node leave", "child delete", "simulation fail-node"]),
     ("partition", &["fault inject", "simulation inject-partition", "cluster partitions"]),
     ("rollout", &["child restart", "child show", "actor restart"]),
@@ -60,15 +61,18 @@ pub(crate) fn refusal(commands: Commands<'_>, words: &[String]) -> String {
     }
     let group = names.first().and_then(|first| commands.whole.find_subcommand(first));
     match group.filter(|group| !group.is_hide_set()) {
-        Some(group) => {
-            let verbs: Vec<&str> = visible_below(group).map(Command::get_name).collect();
-            lines.push(format!("\n`{program} {}` has {}.", group.get_name(), verbs.join(", ")));
-        }
+        Some(group) => lines.push(format!("\n{}", verbs_of(program, group))),
         None => lines.push(format!(
             "\n`{program} --help` lists the commands. Those of another program are known while it runs; see --server."
         )),
     }
     lines.join("\n")
+}
+
+/// Returns the sentence that lists the verbs of a group.
+pub(crate) fn verbs_of(program: &str, group: &Command) -> String {
+    let verbs: Vec<&str> = visible_below(group).map(Command::get_name).collect();
+    format!("`{program} {}` has {}.", group.get_name(), verbs.join(", "))
 }
 
 /// Returns the commands that fit the typed names best.
@@ -99,6 +103,10 @@ fn closest_commands(names: &[String]) -> Vec<&'static str> {
     if is_meant("delete") || is_meant("stop") {
         let removals = REMOVALS.iter().filter(|(group, _)| is_meant(group));
         commands.extend(removals.map(|(_, command)| *command));
+    }
+    // A node is added by starting it.
+    if is_meant("create") && is_meant("node") {
+        commands.push("serve");
     }
     commands
 }
