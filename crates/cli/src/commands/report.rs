@@ -6,7 +6,7 @@ use arsenal_core::{answer::Shortfall, effect::Effect, schema::SchemaView};
 use super::{call::Call, pages, size::is_from_cluster};
 use crate::{
     error::{Exit, Failure},
-    output::{Tree, cell, is_empty, say},
+    output::{Tree, cell, is_empty, nothing_found, say},
 };
 
 /// Number of levels of objects and lists that are searched for fields that report unfinished work.
@@ -45,7 +45,7 @@ pub(super) fn report(
     }
     if is_empty(answer) {
         match call.details.effect() {
-            Effect::Reads => say(format_args!("nothing found")),
+            Effect::Reads => say(format_args!("{}", nothing_found(&call.operation.name))),
             Effect::Changes | Effect::Destroys => {
                 say(format_args!("{}: nothing was affected", call.operation.command));
             }

@@ -74,6 +74,14 @@ pub(super) fn of_dry_run(plan: &Tree) -> Brief {
     Brief { rest: Tree::Object(fields), sentences }
 }
 
+/// Returns the remark on an empty answer of an operation that reads. It goes to standard error, so every format has it.
+pub(crate) fn nothing_found(operation: &str) -> &'static str {
+    match operation {
+        "supervisor.what_if" => "no child would move; for entities, see `supervisor list-entities`",
+        _ => "nothing found",
+    }
+}
+
 /// Replaces operations by commands in all texts of advice.
 fn name_commands(value: &mut Tree, is_advice: bool, with_commands: &dyn Fn(&str) -> String) {
     match value {
@@ -98,12 +106,18 @@ struct Fields<'a>(&'a mut Vec<(String, Tree)>);
 impl Fields<'_> {
     fn replace_by_sentences(&mut self, operation: &str) -> Vec<String> {
         let mut sentences = match operation {
+            "caller.show" => self.caller(),
             "cluster.findings" => self.findings(),
             "clusters.findings" => self.findings_of_fleet(),
             "cluster.health" => self.health(),
             "cluster.distribution" => self.distribution(),
             "clusters.check" | "clusters.compare" | "clusters.drift" => self.comparison(),
+            "fault.delete" => self.ended_faults(),
+            "fault.list" => self.faults(),
             "log.search" => self.log_lines(),
+            "node.drain" => vec![String::from(
+                "The node has left. Its process still runs; end it before you start the node again.",
+            )],
             "process.sizes" => self.sizes(),
             "process.trace" | "trace.create" => self.started_trace(),
             "trace.delete" => self.stopped_trace(),
@@ -173,6 +187,34 @@ impl Fields<'_> {
             return vec![String::from("No problem was found.")];
         }
         vec![String::from("The command `findings` has the evidence, and what to do.")]
+    }
+
+    /// Shows the role `monitor` as such. The answer has it as `read` with a limit, because older clients know only that role.
+    fn caller(&mut self) -> Vec<String> {
+        let limits = self.0.iter().find(|(name, _)| name == "limited_to");
+        let limited_role = limits.and_then(|(_, limits)| limits.get("role")).cloned();
+        if let Some(monitor) = limited_role.filter(|role| role.text() == Some("monitor"))
+            && let Some((_, role)) = self.0.iter_mut().find(|(name, _)| name == "role")
+        {
+            *role = monitor;
+        }
+        Vec::new()
+    }
+
+    fn faults(&mut self) -> Vec<String> {
+        if !self.take_if_empty("faults") {
+            return Vec::new();
+        }
+        vec![String::from(
+            "No link is cut. For the faults of an experiment, see `experiment status`.",
+        )]
+    }
+
+    fn ended_faults(&mut self) -> Vec<String> {
+        if !self.take_if_empty("ended") {
+            return Vec::new();
+        }
+        vec![String::from("No cut was ended. If an experiment was running, it is stopped.")]
     }
 
     fn distribution(&mut self) -> Vec<String> {

@@ -10,8 +10,10 @@ pub(super) fn of(operation: &str, answer: &Tree) -> Option<Vec<String>> {
         "alert.test" => return Some(answer.items()?.iter().map(delivery).collect()),
         "silence.delete" => format!("The silence {} has ended.", text("id")),
         "supervisor.drain" | "supervisor.undrain" => match text("drained") {
-            nodes if nodes.is_empty() => String::from("No node is drained."),
-            nodes => format!("Drained: {nodes}. `child list` shows where the children run."),
+            nodes if nodes.is_empty() => String::from("All nodes take children again."),
+            nodes => format!(
+                "Drained: {nodes}. `child list` shows where the children run. Actors that are neither children nor entities stay."
+            ),
         },
         "trouble.delete" => String::from("The sample problems have ended."),
         _ => return None,

@@ -99,6 +99,7 @@ impl FindingRow<'_> {
         parts.extend(self.labelled("cluster", "cluster"));
         parts.extend(self.labelled("on", "nodes"));
         parts.extend(self.labelled("began", "since"));
+        parts.extend(self.labelled("during the experiment", "experiment"));
         if parts.is_empty() { String::new() } else { format!(" ({})", parts.join("; ")) }
     }
 

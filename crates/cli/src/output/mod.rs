@@ -26,6 +26,7 @@ use std::cell::Cell;
 
 use anstyle::Style;
 use arsenal_core::schema::SchemaView;
+pub(crate) use briefs::nothing_found;
 use clap::{Args, ValueEnum};
 pub(crate) use file::write_file;
 pub(crate) use formats::pretty_json;

@@ -184,6 +184,9 @@ impl FieldName {
         let prefix_of = |parent: &Self| {
             if is_apart && parent.has_plain_words && wording::is_wrapper(&parent.name) {
                 parent.label_prefix.clone()
+            } else if is_apart && !has_plain_words && parent.name == "nodes" {
+                // The key of this map is the name of one node.
+                format!("{}node ", parent.label_prefix)
             } else {
                 format!("{}{separator}", parent.label())
             }
