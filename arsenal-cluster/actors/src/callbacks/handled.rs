@@ -330,10 +330,11 @@ impl<'a> Running<'a> {
         if !self.record.is(Flag::HasTask) {
             self.record.set_task(task);
         }
+        let mut is_woken_by_arsenal = was_probed;
         if self.has_waited && !was_probed {
-            self.record.note_wake_up();
+            is_woken_by_arsenal = self.record.note_wake_up();
         }
-        self.record.waits_for(waiting::last(), was_probed);
+        self.record.waits_for(waiting::last(), is_woken_by_arsenal);
         if !self.has_waited || took.is_some() {
             self.record.waits(!self.has_waited, took);
             self.has_waited = true;

@@ -83,10 +83,11 @@ impl RunningCallback<'_> {
 
     /// Records that a poll has returned `Pending`, and whose reply the callback waits for.
     fn waits(&mut self, task: &Waker, was_probed: bool) {
+        let mut is_woken_by_arsenal = was_probed;
         if self.has_waited && !was_probed {
-            self.record.note_wake_up();
+            is_woken_by_arsenal = self.record.note_wake_up();
         }
-        self.record.waits_for(waiting::last(), was_probed);
+        self.record.waits_for(waiting::last(), is_woken_by_arsenal);
         if !self.has_waited {
             self.record.set_task(task);
             self.record.waits(true, None);

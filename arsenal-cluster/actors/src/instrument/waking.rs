@@ -57,6 +57,8 @@ impl Record {
             // The task may have checked for requests for the last time.
             self.show_nothing();
         }
+        // The event also wakes a handler that waits, which must not look like progress.
+        self.note_wake_by_arsenal();
         wake(actor, via);
     }
 }

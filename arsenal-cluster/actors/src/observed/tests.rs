@@ -25,6 +25,22 @@ struct Till(Arc<Notify>);
 enum Sale {
     Ring(RpcReplyPort<()>),
     Jam,
+    Consult(ActorRef<Self>),
+}
+
+/// An actor whose callback stands on one line, which the compiler must accept without a warning.
+#[expect(dead_code, reason = "it only has to compile")]
+struct Terse;
+
+#[rustfmt::skip]
+#[deny(unused_braces)]
+#[crate::observed]
+impl Actor for Terse {
+    type Msg = Sale;
+    type State = ();
+    type Arguments = ();
+
+    async fn pre_start(&self, _: ActorRef<Sale>, (): ()) -> Result<(), ActorProcessingErr> { Ok(()) }
 }
 
 #[crate::observed]
@@ -50,6 +66,7 @@ impl Actor for Till {
         match sale {
             Sale::Ring(done) => Ok(done.send(())?),
             Sale::Jam => self.hang().await,
+            Sale::Consult(other) => Ok(ractor::call!(other, Sale::Ring)?),
         }
     }
 
@@ -125,6 +142,33 @@ async fn until(holds: impl Fn() -> bool) {
         assert!(began_at.elapsed() < Duration::from_secs(50), "the state was not reached");
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
+}
+
+#[tokio::test]
+async fn a_request_for_the_state_leaves_a_handler_waiting_for_its_reply() {
+    let hangs = Arc::default();
+    let (via, _) = Actor::spawn(None, Till(Arc::clone(&hangs)), true).await.unwrap();
+    for (till, ended) in tills(&hangs).await {
+        // Only an actor that has been idle has a waker in its port for supervision events.
+        ractor::call!(till, Sale::Ring).unwrap();
+        till.cast(Sale::Consult(till.clone())).unwrap();
+        let record = records::get(till.get_id().pid()).unwrap();
+        let awaits_reply = || record.waits_for_reply(clock::nanos()).is_some();
+        until(awaits_reply).await;
+
+        let progress = || record.progress(record.handling(clock::nanos()).unwrap(), clock::nanos());
+        let silent_since = clock::tick();
+        until(|| clock::tick() > silent_since).await;
+
+        let before = progress();
+        drop(record.ask_state(&till, &via));
+        until(|| progress().wake_ups > before.wake_ups).await;
+        assert!(awaits_reply());
+        assert_eq!(progress().longest_silence, before.longest_silence);
+        till.kill();
+        ended.await.unwrap();
+    }
+    via.kill();
 }
 
 #[tokio::test]

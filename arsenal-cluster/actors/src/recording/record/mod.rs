@@ -321,11 +321,13 @@ impl Record {
         }
     }
 
-    /// Records the receiver of the call that the running handler waits for. The poll of a probe sends no call, and the
-    /// handler still waits for the earlier one.
+    /// Records the receiver of the call that the running handler waits for.
+    ///
+    /// A probe wakes the handler, and so does a request for the state. Such a poll sends no call, and the handler still
+    /// waits for the earlier one.
     #[inline]
-    pub(crate) fn waits_for(&self, callee: u64, was_probed: bool) {
-        if !was_probed || callee != waiting::NOBODY {
+    pub(crate) fn waits_for(&self, callee: u64, is_woken_by_arsenal: bool) {
+        if callee != waiting::NOBODY || !is_woken_by_arsenal {
             self.own.waits_for.store(callee, Relaxed);
         }
         self.own.resumed_at.store(0, Relaxed);

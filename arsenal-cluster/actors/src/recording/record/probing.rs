@@ -93,7 +93,7 @@ impl Record {
         self.set(Flag::Probed, false);
         let waker = self.waiter.get()?.probe(task);
         if waker.is_none() {
-            self.note_late_probe();
+            self.note_wake_by_arsenal();
         }
         waker
     }

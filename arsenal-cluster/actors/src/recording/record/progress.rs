@@ -24,8 +24,8 @@ pub(super) struct WakeUps {
     longest_silence: AtomicU32,
     /// The [`Awaited`] of the current silence. A profiler writes it, too.
     awaited: AtomicU8,
-    /// True during a poll that a probe has caused, if that probe was withdrawn before the poll.
-    is_late_probe: AtomicBool,
+    /// True until the end of a poll that Arsenal has caused, and that no probe watches.
+    is_woken_by_arsenal: AtomicBool,
 }
 
 /// The thing that a handler waits for, as far as it tells whether the wait can be healthy.
@@ -78,24 +78,27 @@ impl Record {
         wake_ups.count.store(0, Relaxed);
         wake_ups.silent_since.store(clock::tick(), Relaxed);
         wake_ups.longest_silence.store(0, Relaxed);
-        wake_ups.is_late_probe.store(false, Relaxed);
+        wake_ups.is_woken_by_arsenal.store(false, Relaxed);
         self.set_awaited(Awaited::Unknown);
     }
 
-    /// Records that the current poll comes too late for the probe that has caused it, as happens on a busy machine.
-    pub(super) fn note_late_probe(&self) {
-        self.own.wake_ups.is_late_probe.store(true, Relaxed);
+    /// Records that Arsenal is the cause of the current or the next poll. A request wakes the task, and so does a probe that is
+    /// withdrawn before its poll, as happens on a busy machine.
+    pub(crate) fn note_wake_by_arsenal(&self) {
+        self.own.wake_ups.is_woken_by_arsenal.store(true, Relaxed);
     }
 
     /// Records that a handler was woken, and waits again. The polls of probes do not count.
-    pub(crate) fn note_wake_up(&self) {
+    ///
+    /// Returns true if Arsenal has woken the handler.
+    pub(crate) fn note_wake_up(&self) -> bool {
         let wake_ups = &self.own.wake_ups;
         wake_ups.count.store(wake_ups.count.load(Relaxed).saturating_add(1), Relaxed);
         self.set_awaited(Awaited::Unknown);
         // Nobody has seen what the handler waits for now. But to end its silence would teach that a hang is a usual pause.
-        if wake_ups.is_late_probe.load(Relaxed) {
-            wake_ups.is_late_probe.store(false, Relaxed);
-            return;
+        if wake_ups.is_woken_by_arsenal.load(Relaxed) {
+            wake_ups.is_woken_by_arsenal.store(false, Relaxed);
+            return true;
         }
         let tick = clock::tick();
         let silence = tick.saturating_sub(wake_ups.silent_since.load(Relaxed));
@@ -106,6 +109,7 @@ impl Record {
         if silence >= LEARNT_FROM {
             self.learn(&|habit| habit.silence.add(silence, tick));
         }
+        false
     }
 
     /// Records that the running handler or callback has returned. One that is killed teaches nothing.
