@@ -6,13 +6,17 @@
 
 use std::{
     cell::RefCell,
+    collections::BTreeSet,
     sync::{
-        Arc, LazyLock,
-        atomic::{AtomicU64, AtomicUsize, Ordering},
+        Arc, LazyLock, RwLock,
+        atomic::{AtomicBool, AtomicUsize, Ordering},
     },
 };
 
-use arsenal_core::profiling::{Label, Subject};
+use arsenal_core::{
+    locks::IgnorePoison as _,
+    profiling::{Label, Subject},
+};
 use dashmap::DashMap;
 
 use super::{
@@ -32,8 +36,12 @@ static OF_REAL_NODES: AtomicUsize = AtomicUsize::new(0);
 /// Number of records that belong to simulated nodes.
 static OF_SIMULATED_NODES: AtomicUsize = AtomicUsize::new(0);
 
-/// The highest upper 32 bits that the number of an actor has had.
-static HIGHEST_UPPER_HALF: AtomicU64 = AtomicU64::new(0);
+/// The upper 32 bits that the numbers of actors have had, other than zero. They are few, but far apart: each further
+/// version of ractor has a range of its own, and so have the stand-ins of workers.
+static UPPER_HALVES: RwLock<BTreeSet<u64>> = RwLock::new(BTreeSet::new());
+
+/// True once [`UPPER_HALVES`] has an entry. Most programs never take its lock.
+static HAS_UPPER_HALVES: AtomicBool = AtomicBool::new(false);
 
 /// Spare capacity, in records, that is not worth releasing.
 const SPARE_MAX: usize = 10_000;
@@ -60,7 +68,7 @@ thread_local! {
 /// Returns the record of an actor that is starting; creates it if necessary.
 pub(crate) fn begin(local: u64, types: Types) -> Arc<Record> {
     if local >> 32 > 0 {
-        HIGHEST_UPPER_HALF.fetch_max(local >> 32, Ordering::Relaxed);
+        note_upper_half(local >> 32);
     }
     let made = || {
         let record = Record::new(local, types);
@@ -70,6 +78,14 @@ pub(crate) fn begin(local: u64, types: Types) -> Arc<Record> {
     let record = Arc::clone(&*RECORDS.entry(local).or_insert_with(made));
     clock::start_ticking();
     record
+}
+
+fn note_upper_half(upper_half: u64) {
+    let is_known = UPPER_HALVES.read().ignore_poison().contains(&upper_half);
+    if !is_known {
+        UPPER_HALVES.write().ignore_poison().insert(upper_half);
+        HAS_UPPER_HALVES.store(true, Ordering::Relaxed);
+    }
 }
 
 /// Removes the record of an actor that has ended.
@@ -108,14 +124,23 @@ pub fn get(local: u64) -> Option<Arc<Record>> {
 
 /// Returns the record of the actor whose code this thread runs.
 pub(crate) fn current() -> Option<Arc<Record>> {
-    let label = Label::current();
+    of_label(Label::current())
+}
+
+/// Returns the record of the running actor that a label names.
+pub fn of_label(label: Label) -> Option<Arc<Record>> {
     if !matches!(label.subject()?, Subject::Actor(_)) {
         return None;
     }
     // A label has only the lower half of the number of its actor.
-    (0..=HIGHEST_UPPER_HALF.load(Ordering::Relaxed))
-        .rev()
-        .find_map(|upper_half| get(upper_half << 32 | label.instance()))
+    let with_upper_half = |upper_half: &u64| get(upper_half << 32 | label.instance());
+    if HAS_UPPER_HALVES.load(Ordering::Relaxed) {
+        let found = UPPER_HALVES.read().ignore_poison().iter().rev().find_map(with_upper_half);
+        if found.is_some() {
+            return found;
+        }
+    }
+    get(label.instance())
 }
 
 /// Calls `look` for all records, in no particular order.
@@ -147,5 +172,25 @@ impl Found {
     #[cold]
     fn now(local: u64) -> Self {
         Self { local, record: get(local), tick: clock::tick() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A search through all upper halves below this one would not end.
+    const FAR_NUMBER: u64 = (u64::MAX << 32) - (1 << 32) + 0x7fff_0001;
+
+    #[test]
+    fn a_label_finds_its_record_however_far_apart_the_numbers_are() {
+        let label = Label::of(Subject::Actor("far::Apart"));
+        let near_number = 0x7fff_0002;
+        for number in [FAR_NUMBER, near_number] {
+            begin(number, Types::of_attribute::<(), (), ()>());
+            let found = of_label(label.with_instance(number)).map(|record| record.local);
+            end(number);
+            assert_eq!(found, Some(number));
+        }
     }
 }

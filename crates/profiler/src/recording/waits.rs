@@ -226,8 +226,7 @@ fn add_answer(answer: ProbeAnswer, weight: u64, tally: &mut Tally) {
 
 /// Adds the stack of a thread that a handler or an operation blocks to a tally.
 fn add_blocked_thread(stack: Stack, weight: u64, tally: &mut Tally) {
-    let is_actor = matches!(stack.label.subject(), Some(Subject::Actor(_)));
-    let record = if is_actor { records::get(stack.label.instance()) } else { None };
+    let record = records::of_label(stack.label);
     let pid = record.map(|record| tally.processes.id(record.local));
     let mut key = tally.key_for(stack);
     key.wait = Some(SampledWait { observation: Observation::Blocking, pid, callee: None });
