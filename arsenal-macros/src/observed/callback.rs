@@ -3,7 +3,7 @@
 //! The signature stays, because other attributes, such as `#[tracing::instrument]`, name the arguments.
 
 use proc_macro2::{Ident, Span, TokenStream};
-use quote::{format_ident, quote};
+use quote::{format_ident, quote, quote_spanned};
 use syn::{Block, Expr, FnArg, ImplItemFn, Pat, ReturnType, Signature, Stmt, parse_quote};
 
 use super::variants::{self, Argument};
@@ -151,7 +151,10 @@ fn body_as_future(
             // An `async` block has no place for its type, which `?` and coercions need. A `return` that is never reached
             // tells the compiler that type.
             let never = Ident::new("__never", Span::mixed_site());
-            let block = &function.block;
+            // The braces stay at their place for error messages, but count as the macro's. Otherwise the compiler would call
+            // those of a body on one line unnecessary.
+            let braces = function.block.brace_token.span.join().resolved_at(Span::mixed_site());
+            let block = quote_spanned!(braces=> { #(#statements)* });
             quote!(async move {
                 if let ::core::option::Option::Some(#never) = ::core::option::Option::None::<#output> {
                     return #never;
