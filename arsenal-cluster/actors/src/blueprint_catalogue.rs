@@ -35,7 +35,7 @@ impl BlueprintCatalogue {
     pub fn unknown(&self, name: &str) -> String {
         match meant(name, self.iter().map(|spec| spec.name)) {
             Some(near) => format!("no blueprint `{name}`; did you mean `{near}`?"),
-            None => format!("no blueprint `{name}`; `blueprint.list` lists the blueprints"),
+            None => format!("no blueprint `{name}`; `blueprint list` lists the blueprints"),
         }
     }
 

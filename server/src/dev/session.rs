@@ -69,7 +69,10 @@ async fn watch(plans: &[Plan], clusters: &mut [Cluster], flags: &DevFlags) -> an
             plans.len()
         ));
     }
-    say(summary::text(plan, &sign_in::address(first, &plan.token()).await));
+    let page = sign_in::address(first, &plan.token()).await;
+    // Of several clusters, only the last one gets the trouble.
+    let has_trouble = flags.trouble && plans.len() == 1;
+    say(summary::text(plan, &page, has_trouble));
     join_all(plans.iter().zip(clusters).map(|(plan, cluster)| report_ended_nodes(plan, cluster)))
         .await;
     Ok(())

@@ -3,7 +3,7 @@
 use super::{demo, plan::Plan, shell};
 
 /// Returns the text; `page` is the address of the dashboard.
-pub(super) fn text(plan: &Plan, page: &str) -> String {
+pub(super) fn text(plan: &Plan, page: &str, has_trouble: bool) -> String {
     let token = plan.token().display().to_string();
     let count = plan.nodes.len();
     let nodes = if count == 1 { String::from("1 node runs") } else { format!("{count} nodes run") };
@@ -11,8 +11,10 @@ pub(super) fn text(plan: &Plan, page: &str) -> String {
     let http = plan.nodes.first().map_or_else(String::new, |node| node.http.to_string());
     let mut trouble = String::new();
     if demo::IS_LINKED {
+        let (purpose, verb) = if has_trouble { ("end", "end") } else { ("add", "inject") };
         // The command names its server, because the current context may be another cluster.
-        trouble = format!("  add problems   {program} trouble inject --server http://{http}\n");
+        trouble =
+            format!("  {purpose} problems   {program} trouble {verb} --server http://{http}\n");
     }
     format!(
         "
@@ -50,7 +52,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let flags = Dev::parse_from(["dev"]).flags;
         let plan = Plan::new(&flags, Path::new("/it's a folder/x"), folder.path()).unwrap();
-        let text = text(&plan, "http://127.0.0.1:4000/#/now?sign-in=1");
+        let text = text(&plan, "http://127.0.0.1:4000/#/now?sign-in=1", false);
         assert_eq!(text.lines().last(), Some("  http://127.0.0.1:4000/#/now?sign-in=1"));
         let command = text.lines().find_map(|line| line.strip_prefix("  add problems")).unwrap();
         let script = format!("printf '%s\\n' {command}");

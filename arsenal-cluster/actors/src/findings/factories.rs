@@ -39,8 +39,8 @@ fn describe(name: &str, group: &[(&NodeName, &FactoryBacklog)]) -> Finding {
         finding.mark_as_maybe_healthy();
         finding.meaning =
             String::from("Results are late. If the queue keeps growing, memory use grows with it.");
-        finding.advice += " If this is normal, give the factory a name, and put \
-            `#[arsenal::observed(backlog = \"endless\")]` on its workers.";
+        finding.advice += " If this is normal, put `#[arsenal::observed(backlog = \"endless\")]` on its \
+            workers. That applies only to a factory with a name.";
     }
     finding.next = pids.first().map(next::show_process).into_iter().collect();
     finding.name_processes(&pids);

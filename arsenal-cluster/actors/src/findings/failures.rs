@@ -40,7 +40,7 @@ fn add_messages(facts: &Facts, finding: &mut Finding, last: &FailedProcesses, gr
             lost += details.lost;
         }
         if let Some(message) = details.message.as_ref().filter(|_| failed == last) {
-            finding.add_evidence(&format!("It failed in `{message}`"));
+            finding.add_evidence(&format!("It failed while handling `{message}`"));
         }
         if let Some(sentence) = details.given_up.as_ref().filter(|_| failed == last) {
             finding.add_evidence(sentence);

@@ -123,6 +123,10 @@ fn add_verdict(finding: &mut Finding, verdict: HandlerVerdict, how_to_declare: &
         finding.mark_as_maybe_healthy();
         finding.advice = String::from("The actor may be healthy, so no built-in remedy ends it.");
     }
+    if verdict.case == HandlerCase::AwaitsActor {
+        finding.advice +=
+            " If the actor that it has called waits for a reply too, they may wait for each other.";
+    }
     finding.advice = format!("{} {how_to_declare}", finding.advice);
 }
 

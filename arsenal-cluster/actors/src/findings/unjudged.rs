@@ -40,7 +40,10 @@ pub(super) fn list(facts: &Facts) -> Vec<NotJudged> {
     let actors = sum(|troubles| troubles.unobserved);
     if actors > 0 {
         let summary = format!("Not observed: {}", many(actors as u64, "actor"));
-        list.push(entry("actors", actors, summary, ADVICE_TO_OBSERVE));
+        let advice = format!(
+            "{ADVICE_TO_OBSERVE} The actors of libraries, such as a factory of ractor, stay in this number."
+        );
+        list.push(entry("actors", actors, summary, &advice));
     }
     let mailboxes = sum(|troubles| troubles.uncounted);
     if mailboxes > 0 {

@@ -117,11 +117,12 @@ impl Client {
 
     /// Runs a chaos experiment with real faults, and returns its report.
     ///
-    /// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and
-    /// cleanup change real data, as the caller; the dry run shows them with the targets and the
-    /// blast radius. No fault is injected unless all checks hold. The run ends early if an `always`
-    /// check fails, if something breaks outside of its targets, or on `experiment.stop`. If this
-    /// node is lost, all faults end within ten seconds.
+    /// An experiment can cut a link or make it slow, and can disturb nodes and actors. Faults must
+    /// be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and cleanup change
+    /// real data, as the caller; the dry run shows them with the targets and the blast radius. No
+    /// fault is injected unless all checks hold. The run ends early if an `always` check fails, if
+    /// something breaks outside of its targets, or on `experiment.stop`. If this node is lost, all
+    /// faults end within ten seconds.
     ///
     /// `POST /api/v1/cluster/experiments`
     #[inline]

@@ -11,6 +11,8 @@ impl Client {
     /// `arsenal dev` sets. With the header `Arsenal-Mode: simulated`, the cut affects nodes of a
     /// simulated cluster.
     ///
+    /// For a slow link, and for faults of actors, use `experiment.run`.
+    ///
     /// `POST /api/v1/cluster/faults`
     #[inline]
     pub fn fault_create(&self, body: &FaultCreateBody) -> Call<Fault> {

@@ -342,7 +342,7 @@ fn describe_blast_radius(plan: &Plan) -> String {
     let nodes = plan.stage.nodes.len();
     let voters = plan.stage.voters.len();
     format!(
-        "{lost_nodes} of {nodes} nodes are lost at a time; {connected_voters} of {voters} voters \
+        "{lost_nodes} of {nodes} nodes may be lost at a time; {connected_voters} of {voters} voters \
          stay connected"
     )
 }

@@ -58,7 +58,7 @@ pub(super) fn refusal_of_form(origin: &str) -> OperationError {
     ))
 }
 
-/// Returns the refusal of a page of another origin. The page may be the node's own behind a proxy, so the hint names the
+/// Returns the refusal of a page of another origin. The page may be the node's own behind a proxy, so the hint also names the
 /// setting for that case.
 fn refusal_of(origin: &str) -> OperationError {
     let error = OperationError::forbidden("a web page of another origin may not request this");
@@ -66,6 +66,7 @@ fn refusal_of(origin: &str) -> OperationError {
     let Ok(authority) = authority.parse::<Authority>() else { return error };
     let name = format!("{:.100}", authority.host());
     error.suggest(format!(
-        "if `{name}` is a host name of this server, start it with `--http-name {name}`"
+        "a page needs a token in `Authorization`, and its origin in `--http-origin`; if `{name}` is a host name of this \
+         server, start it with `--http-name {name}`"
     ))
 }

@@ -5,6 +5,7 @@ use arsenal_experiments::{Experiments, file::ExperimentFile, report::ExperimentR
 
 /// Runs a chaos experiment with real faults, and returns its report.
 ///
+/// An experiment can cut a link or make it slow, and can disturb nodes and actors.
 /// Faults must be allowed, with `--allow-faults` or `ARSENAL_ALLOW_FAULTS`. Setup, load and cleanup
 /// change real data, as the caller; the dry run shows them with the targets and the blast radius.
 /// No fault is injected unless all checks hold. The run ends early if an `always` check fails, if

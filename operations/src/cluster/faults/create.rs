@@ -11,6 +11,8 @@ use arsenal_core::{error::Violation, prelude::*};
 /// cut begins after half a second. It ends when its time is over, on `fault.delete`, or when one of
 /// the two nodes restarts. Both nodes must run with `--allow-faults`, which `arsenal dev` sets.
 /// With the header `Arsenal-Mode: simulated`, the cut affects nodes of a simulated cluster.
+///
+/// For a slow link, and for faults of actors, use `experiment.run`.
 #[operation(
     post,
     "/api/v1/cluster/faults",

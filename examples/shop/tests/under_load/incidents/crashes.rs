@@ -13,7 +13,7 @@ fn a_poison_message_is_named() {
         &nodes,
         0,
         "crash_loop",
-        &["an address has no domain", "mailer.rs:", "It failed in `post`"],
+        &["an address has no domain", "mailer.rs:", "It failed while handling `post`"],
     );
 }
 
