@@ -3,7 +3,7 @@
 use std::{
     env,
     ffi::OsStr,
-    fmt, fs,
+    fs,
     io::{self, Write as _},
     path::{Path, PathBuf},
 };
@@ -16,9 +16,10 @@ fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=app");
     let mut list = String::from("&[\n");
     for (index, name) in names(&app)?.iter().enumerate() {
-        let (plain, packed) = (app.join(name), out.join(format!("{index}.gz")));
-        fs::write(&packed, compressed(&shortened(name, fs::read(&plain)?))?)?;
-        list += &entry(name, &plain, &packed);
+        let packed_name = format!("{index}.gz");
+        let plain = fs::read(app.join(name))?;
+        fs::write(out.join(&packed_name), compressed(&shortened(name, plain))?)?;
+        list += &entry(name, &packed_name);
     }
     list.push(']');
     fs::write(out.join("embedded.rs"), list)
@@ -101,16 +102,10 @@ fn compressed(bytes: &[u8]) -> io::Result<Vec<u8>> {
     encoder.finish()
 }
 
-fn entry(name: &str, plain: &Path, packed: &Path) -> String {
-    let included = |path: &Path| format!("include_bytes!({:?})", Text(path));
-    format!("({name:?}, {}, {}),\n", included(plain), included(packed))
-}
-
-/// A path as the text of a literal.
-struct Text<'a>(&'a Path);
-
-impl fmt::Debug for Text<'_> {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.display().to_string().fmt(formatter)
-    }
+/// Returns the code for one file. It has no absolute path, because cargo keeps that code if the repository is moved.
+fn entry(name: &str, packed_name: &str) -> String {
+    let plain =
+        format!(r#"include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/app/", {name:?}))"#);
+    let packed = format!(r#"include_bytes!(concat!(env!("OUT_DIR"), "/", {packed_name:?}))"#);
+    format!("({name:?}, {plain}, {packed}),\n")
 }
