@@ -23,7 +23,7 @@ import { clock, list, many, span } from "./format.js";
 import { effectsOf, isDeciding, outcomeOf } from "./impact.js";
 import { qualityForm, qualityInWords } from "./link-quality.js";
 import { now } from "./live.js";
-import { actions, mark, prose } from "./parts.js";
+import { actions, mark, nodesInWords, prose } from "./parts.js";
 import { choose, link, place } from "./place.js";
 import { computed, each, html, steady, untracked } from "./view.js";
 
@@ -187,7 +187,7 @@ function sides({ sides, still, voters, states }, press) {
 
 /** The active faults, each with a button that ends it. */
 const faultList = () => html`
-  ${() => (silentNodes.value.length > 0 ? html`<p class="note">${mark("warning", "partial")}${list(silentNodes.value)} did not answer, so this list of faults may be incomplete.</p>` : null)}
+  ${() => (silentNodes.value.length > 0 ? html`<p class="note">${mark("warning", "partial")}${nodesInWords(silentNodes.value)} did not answer, so this list of faults may be incomplete.</p>` : null)}
   <ul class="in-force" aria-label="Active faults">${each(
     () => inForce.value,
     ({ id }) => id,

@@ -190,7 +190,7 @@ export function topOf(most, unit) {
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
-const STEPS = [MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR, 3 * HOUR, 6 * HOUR, 12 * HOUR, 24 * HOUR, 48 * HOUR];
+const STEPS = [MINUTE, 2 * MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR, 3 * HOUR, 6 * HOUR, 12 * HOUR, 24 * HOUR, 48 * HOUR];
 
 /**
  * Round times of the chosen zone between two moments, at most `most`, with their texts.

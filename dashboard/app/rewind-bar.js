@@ -66,14 +66,15 @@ export function rewindBar() {
     html`<button title=${title} @click=${() => go(Math.max(first(), (past.peek() ?? present.peek()) + seconds * SECOND))}>${text}</button>`;
   /** @param {import("./view.js").Cell<ReturnType<typeof marksOf>[number]>} shown */
   const markButton = (shown) => {
-    const label = () => `${clock(shown.value.firstAt)}: ${shown.value.text}`;
+    const label = () => `${clock(shown.value.firstAt)} · ${shown.value.text}`;
     const share = () => (shown.value.firstAt - first()) / (present.value - first());
     const visit = () => go(Math.min(shown.peek().at + NOTICED_AFTER_MS, present.peek() - 2 * SECOND));
     return html`<button class="plain" title=${label} aria-label=${label} --share=${share} @click=${visit}><i class="mark" data-state=${() => shown.value.level}></i></button>`;
   };
   const caption = () => {
     if (isForgotten.value) return `The remembered time begins at ${clock(first())}.`;
-    if (lastMark.value) return [mark(lastMark.value.level), `${clock(lastMark.value.firstAt)}: ${lastMark.value.text}`];
+    const last = lastMark.value;
+    if (last) return [mark(last.level), `${clock(last.firstAt)} · ${last.text}`];
     if (marks.value.length > 0) return "Press a mark to go to the moment at which something happened.";
     return `No problem has begun or ended since ${clock(first())}.`;
   };

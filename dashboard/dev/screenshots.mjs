@@ -8,7 +8,7 @@ import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { launch } from "../tests/browser/chromium.mjs";
 import { until } from "../tests/browser/cluster.mjs";
-import { openEverything } from "../tests/browser/opening.mjs";
+import { openEverything, unfold } from "../tests/browser/opening.mjs";
 import { startLone } from "../tests/browser/programs.mjs";
 import { allStops, makeTrouble, NARROW, PAGE_STOPS, startToured, visit, WIDE } from "../tests/browser/tour.mjs";
 
@@ -18,6 +18,8 @@ import { allStops, makeTrouble, NARROW, PAGE_STOPS, startToured, visit, WIDE } f
 
 /** Time in which the lists and curves of a page get their values. */
 const FILLING_MS = 1500;
+/** Time in which an opened part appears, or begins to load. */
+const OPENING_MS = 150;
 const folder = fileURLToPath(new URL("../screenshots/", import.meta.url));
 const wanted = process.argv.slice(2);
 mkdirSync(folder, { recursive: true });
@@ -40,12 +42,29 @@ async function shoot(page, name) {
   }
 }
 
+/** Runs in the page, and scrolls each pressed control near the top, so that a picture shows what it has opened. */
+function followClicks() {
+  document.addEventListener("click", ({ target }) => {
+    const control = /** @type {HTMLElement} */ (target);
+    control.style.scrollMarginTop = "200px";
+    setTimeout(() => control.scrollIntoView());
+  });
+}
+
+/** Takes pictures of a part that has just been opened. @param {Page} page @param {string} name @param {string} part */
+async function shootPart(page, name, part) {
+  await page.waitForTimeout(OPENING_MS);
+  await unfold(page);
+  await shoot(page, `${name}-${part.replace(/\W+/g, "_")}`);
+}
+
 /** @param {string} state @param {readonly Stop[]} stops @param {Visitor} visitor */
 async function take(state, stops, { url, signIn }) {
   const isWanted = (/** @type {Stop} */ { name }) =>
     wanted.length === 0 || wanted.some((part) => `${state}-${name}`.includes(part));
   if (!stops.some(isWanted)) return;
   const page = await browser.newPage({ baseURL: url });
+  await page.addInitScript(followClicks);
   await signIn?.(page);
   for (const viewport of [WIDE, NARROW]) {
     await page.setViewportSize(viewport);
@@ -54,7 +73,7 @@ async function take(state, stops, { url, signIn }) {
       await visit(page, stop);
       await page.waitForTimeout(FILLING_MS);
       if (state !== "opened") await shoot(page, name);
-      else await openEverything(page, (part) => shoot(page, `${name}-${part.replace(/\W+/g, "_")}`), stop.scope);
+      else await openEverything(page, (part) => shootPart(page, name, part), stop.scope);
     }
   }
   await page.close();
@@ -73,7 +92,7 @@ const madeUpStops = (size) =>
 /** Shows a program without a cluster. @param {string} program */
 async function takeWithoutCluster(program) {
   const { url, address, stop } = await startLone(program);
-  const lacking = pagesNamed(["remedies", "events", "nodes", "registry", "fleet", "lab"]);
+  const lacking = pagesNamed(["events", "nodes", "registry", "fleet", "lab"]);
   const stops = PAGE_STOPS.filter((each) => !lacking.includes(each));
   /** @type {Visitor["signIn"]} */
   const signIn = async (page) => {

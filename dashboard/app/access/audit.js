@@ -130,7 +130,7 @@ function entryRow(entry) {
         <td data-title="Operation">${operation ?? html`<span class="faint">${kind === "sign_in" ? "sign-in" : "unknown"}</span>`} ${mode === "simulated" ? html`<b class="is-simulated">simulated</b>` : null}</td>
         <td data-title="Outcome">${mark(OUTCOME_MARKS[outcome] ?? (kind === "refusal" ? "warning" : "critical"), kind.replace("_", "-"))}${omitted ? `${count(omitted)} ` : ""}${outcome.replaceAll("_", " ")}</td>
         <td data-title="Target" class="long"><bdi>${target}</bdi>${argumentsText && html`<p class="note" title=${argumentsText}><code>${argumentsText}</code></p>`}${reason && html`<p class="note" title=${reason}>${prose(reason)}</p>`}</td>
-        <td data-title="Through" class="long">${surface}${address && ` from ${address}`}${hasCluster && `, on node ${node}`}</td>
+        <td data-title="Through" class="long">${surface}${address && ` from ${address}`}${hasCluster && html`<span class="note">on node ${node}</span>`}</td>
         <td><button data-row aria-expanded=${() => String(isOpen.value)} @click=${() => (isOpen.value = !isOpen.peek())}>Details</button></td>
       </tr>
       ${() => (isOpen.value ? untracked(() => html`<tr><td colspan="7" class="long">${jsonView(detailsOf(entry), "The whole entry")}</td></tr>`) : null)}

@@ -1,8 +1,9 @@
 /** The view that shows the differences between two clusters, or between the nodes of one cluster. */
 import { call, withQuery } from "../api.js";
 import { commandFold } from "../command/fold.js";
-import { count, list, many } from "../format.js";
+import { count, list, many, typedDuration, UNIT_MS } from "../format.js";
 import { problemOf } from "../http.js";
+import { unitOf } from "../measurements.js";
 import { mark, prose, trouble } from "../parts.js";
 import { choose, place } from "../place.js";
 import { cell, computed, effect, html, onEnd, steady } from "../view.js";
@@ -82,16 +83,21 @@ function summaryOf({ is_equal, differences, not_compared }, breakingCount) {
 }
 
 /**
- * Renders the value that one side of a comparison has, or a note that the value is absent.
- * @param {string | null | undefined} text
+ * Renders the value that one side of a comparison has, or a note that the value is absent. A threshold that is a
+ * duration gets its unit.
+ * @param {string | null | undefined} text @param {string} part @param {string} name
  */
-const sideValue = (text) => (typeof text === "string" ? html`<bdi>${text}</bdi>` : html`<i class="faint">absent</i>`);
+function sideValue(text, part, name) {
+  if (typeof text !== "string") return html`<i class="faint">absent</i>`;
+  const unitMs = part === "thresholds" && /^\d+$/.test(text) ? UNIT_MS[unitOf(name)] : undefined;
+  return html`<bdi>${unitMs ? typedDuration(Number(text) * unitMs) : text}</bdi>`;
+}
 
 /** Renders one difference as a row of the table. @param {Comparison["differences"][number]} difference */
 const differenceRow = ({ part, name, field, from, to, breaks_clients, nodes }) => html`
   <tbody><tr>
     <td>${part}</td>
     <th scope="row"><bdi>${name}</bdi> <code>${field}</code>${breaks_clients ? html`<small>${mark("critical")}breaks clients</small>` : null}</th>
-    <td>${sideValue(from)}</td>
-    <td>${sideValue(to)}${nodes?.length ? html`<small>on ${list(nodes, 8)}</small>` : null}</td>
+    <td>${sideValue(from, part, name)}</td>
+    <td>${sideValue(to, part, name)}${nodes?.length ? html`<small>on ${list(nodes, 8)}</small>` : null}</td>
   </tr></tbody>`;

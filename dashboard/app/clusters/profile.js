@@ -15,7 +15,7 @@ import { clusterChoice, durationChoice, failureNote, inEach } from "./parts.js";
 export function profileView() {
   const id = computed(() => place.value.query.profile);
   const explanation = () =>
-    html`<div class="trace-page blank"><p class="empty">The chosen clusters record at the same time. The result is one flame graph with a box for each cluster, which is kept among the <a href=${link("profiles")}>profiles of ${home}</a>.</p></div>`;
+    html`<div class="trace-page blank"><p class="empty">The chosen clusters record at the same time. The result is one flame graph with a box for each cluster, which is kept among the <a href=${link("profiles")}>profiles of the cluster “${home}”</a>.</p></div>`;
   return html`
     <div class="traces profiles">
       <aside aria-label="New profile">${recordForm()}</aside>

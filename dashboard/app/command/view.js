@@ -29,7 +29,10 @@ async function callFor(request) {
   const route = routeOf(index.operations, request);
   const described = route && (await known.operation(route.name));
   if (!described) throw new Error(`this program has no operation at ${request.method} ${request.path}`);
-  return callOf(described, valuesOf(described.operation, request, described.root), {
+  // An empty field leaves its template in the path. Without that value, the command gets a placeholder such as NAME.
+  const values = Object.entries(valuesOf(described.operation, request, described.root));
+  const filled = values.filter(([name, value]) => value !== `{${name}}`);
+  return callOf(described, Object.fromEntries(filled), {
     address: addressOf("/").href,
     command: index.command,
     rows: index.operations,

@@ -3,7 +3,7 @@ import { linkInto } from "../clusters/chosen.js";
 import { ago, clock, count, dateAndTime, many } from "../format.js";
 import { foldedLog } from "../log/folded.js";
 import { actions, experimentMark, mark, prose } from "../parts.js";
-import { link } from "../place.js";
+import { link, place } from "../place.js";
 import { isProposal } from "../remedy/proposals.js";
 import { past, shownNow } from "../rewind.js";
 import { hasCluster } from "../size.js";
@@ -24,6 +24,8 @@ import { trailOf } from "./trail.js";
 
 /** Number of links that are shown. A link to a profile is shown in addition. */
 const LINKS_MAX = 3;
+
+const currentAddress = () => link(place.value.page, place.value.query);
 
 /** Renders links to the first nodes of a finding. @param {readonly string[]} nodes @param {string=} cluster */
 function nodeLinks(nodes, cluster) {
@@ -81,7 +83,7 @@ export function findingRow(finding, { care, proposals, hasNodes = () => hasClust
       <div class="steps">
         ${care && careNotes(id, care)}
         ${proposals?.(current)}
-        <div class="more">${() => ways.value.map(({ label, href }) => html`<a href=${href}>${label}</a>`)}${isBrief && html`<details class="folded"><summary>Advice</summary>${advice}</details>`}${foldedEvidence(finding)}</div>
+        <div class="more">${() => ways.value.map(({ label, href }) => html`<a href=${href} aria-current=${() => (href === currentAddress() ? "true" : null)}>${label}</a>`)}${isBrief && html`<details class="folded"><summary>Advice</summary>${advice}</details>`}${foldedEvidence(finding)}</div>
         <div class="controls-of-finding">${controls?.buttons}${() => actions(steps.value.map((step) => actionOf(step, cluster)))}</div>
         ${controls?.form}
       </div>

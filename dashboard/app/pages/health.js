@@ -3,11 +3,11 @@ import { alertsView } from "../alerts.js";
 import { lookedAt, poll } from "../api.js";
 import { COLOURS_MAX, chart, colourOf, sharedState } from "../chart.js";
 import { findingPanel } from "../finding/list.js";
-import { byName, clock, count, list, many, span, zoneAt } from "../format.js";
+import { byName, clock, count, many, span, zoneAt } from "../format.js";
 import { watchHistory } from "../history.js";
 import { findings, now, topology } from "../live.js";
 import { hasValues, IMPORTANT, IMPORTANT_FOR_ACTORS, RANGES, seriesIn, withoutEmptyStart } from "../measurements.js";
-import { mark, state } from "../parts.js";
+import { mark, nodesInWords, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { hasRemedies } from "../remedy/attempt.js";
 import { remediesView } from "../remedy/rules.js";
@@ -119,7 +119,7 @@ function measurements() {
     ${() => {
       const missing = history.data.value?.missing ?? [];
       return missing.length > 0
-        ? html`<p class="notice">${mark("warning", "partial")}<span>${list(missing)} did not answer, so some lines may be missing.</span></p>`
+        ? html`<p class="notice">${mark("warning", "partial")}<span>${nodesInWords(missing)} did not answer, so some lines may be missing.</span></p>`
         : null;
     }}
     ${() => (history.data.value && series.value.length === 0 ? html`<p class="empty">No measurements yet.</p>` : null)}

@@ -90,7 +90,7 @@ function simulationForm(title) {
     <div class="panel" data-section="simulation">
       <h2>${title}</h2>
       <p>A simulated cluster runs inside this node, separate from the real one. Fail, freeze and disconnect its nodes, slow its links down or pause its clock, and see the effect before it happens in the real cluster.</p>
-      <p class="inline-form">
+      <p class="inline-form" hidden=${() => Boolean(other.value)}>
         <label>Nodes <input type="number" min="1" max="20" .value=${() => count.value} @input=${(/** @type {any} */ event) => (count.value = event.target.value)}></label>
         <label>Seed <input type="text" inputmode="numeric" placeholder="any" .value=${() => seed.value} @input=${(/** @type {any} */ event) => (seed.value = event.target.value)}></label>
       </p>

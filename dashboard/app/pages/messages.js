@@ -2,7 +2,7 @@
 import { poll, withQuery } from "../api.js";
 import { hasBuiltIn } from "../catalogue.js";
 import { clock, count, many, rate, span } from "../format.js";
-import { watchTypes } from "../live.js";
+import { nameOf, watchTypes } from "../live.js";
 import { mark, prose, state } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { loadSheet } from "../sheets.js";
@@ -118,6 +118,7 @@ function problemRow(problem) {
 
 /** @param {import("../view.js").Cell<import("../types.d.ts").BusyActor>} actor */
 function busyRow(actor) {
-  const { pid, name, type } = actor.peek();
-  return html`<li><a href=${() => actorLink(pid)}><bdi>${name ?? `${type} ${pid.split(".").at(-1)}`}</bdi></a><span>${() => rate(actor.value.per_s)}/s</span></li>`;
+  const { pid } = actor.peek();
+  const called = () => nameOf(actor.value);
+  return html`<li><span><a href=${() => actorLink(pid)}><bdi>${() => called().name}</bdi></a> <bdi class="note">${() => called().sandbox}</bdi></span><span>${() => rate(actor.value.per_s)}/s</span></li>`;
 }

@@ -96,7 +96,7 @@ export function registryPage() {
                   : names(),
           );
         }}</div>
-        <aside hidden=${() => owners.value.length === 0}>
+        <aside hidden=${() => owners.value.length === 0 || view.value === "groups"}>
           <h2>Names by node <span>${() => (owners.value.length > SHOWN ? `the first ${SHOWN} of ${count(owners.value.length)}` : "")}</span></h2>
           <ol class="owners">${each(
             () => owners.value.slice(0, SHOWN),
@@ -105,7 +105,7 @@ export function registryPage() {
               html`<li><button class="plain" title=${owner.peek().name} aria-pressed=${() => String(query().node === owner.peek().name)} @click=${() => choose({ node: query().node === owner.peek().name ? undefined : owner.peek().name })}>${owner.peek().name}</button><i --share=${() => owner.value.names / most.value}></i><b>${() => count(owner.value.names)}</b></li>`,
           )}</ol>
           ${() => (blind.value.length > 0 ? html`<p class="notice">${mark("warning")}${many(blind.value.length, "node")} cannot look up all names: ${list(blind.value, 5)}.</p>` : null)}
-          <p class="note">A name belongs to one actor on its node. Other nodes may have the same name: <a href=${() => link("registry", { view: "conflicts" })}>find conflicts</a>.</p>
+          <p class="note" hidden=${() => view.value === "conflicts"}>A name belongs to one actor on its node. Other nodes may have the same name: <a href=${() => link("registry", { view: "conflicts" })}>find conflicts</a>.</p>
         </aside>
       </div>
     </section>`;

@@ -10,7 +10,7 @@ import { problemOf } from "../http.js";
 import { copyButton } from "../json-view.js";
 import { now } from "../live.js";
 import { LIMIT, paged } from "../paged.js";
-import { actions, mark, state, trouble } from "../parts.js";
+import { actions, mark, nodesInWords, state, trouble } from "../parts.js";
 import { place } from "../place.js";
 import { operationForm, schemaOf } from "../sandbox/form.js";
 import { caller } from "../session.js";
@@ -70,7 +70,10 @@ function tokenTable() {
       ? `No token is ${stateFilter()}.`
       : "There are no named tokens yet. Give each person and each program a token of its own, so that you can revoke one without affecting the others.";
   };
-  const unansweredNodes = computed(() => inWords(list.data.value?.unanswered ?? []));
+  const unansweredNodes = computed(() => {
+    const names = list.data.value?.unanswered ?? [];
+    return names.length > 0 ? nodesInWords(names) : "";
+  });
   return html`
     <div class="filters">
       ${choice("State", "state", STATES)}
@@ -141,7 +144,7 @@ const newTokenView = ({ name, token }, forgetToken) => html`
  */
 const revocationNotice = ({ revoked, unanswered = [] }) => html`
   <p class="notice">${unanswered.length > 0 ? mark("warning", "partial") : mark("ok", "done")}<span>${revoked.length > 0 ? `Revoked ${inWords(revoked, 10)}.` : "The token was already revoked."}
-    ${unanswered.length > 0 ? ` ${inWords(unanswered)} did not confirm this. The revocation takes effect there when the connection is back.` : ""}</span></p>`;
+    ${unanswered.length > 0 ? ` ${nodesInWords(unanswered)} did not confirm this. The revocation takes effect there when the connection is back.` : ""}</span></p>`;
 
 /**
  * Renders one token, with a button that revokes the token while it is valid.

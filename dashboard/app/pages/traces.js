@@ -1,6 +1,6 @@
 /** Trace sessions, and the messages of one session as a sequence diagram. */
 import { poll, withQuery } from "../api.js";
-import { ago, byName, many } from "../format.js";
+import { ago, byName, many, typedDuration } from "../format.js";
 import { nameOf, now, watchTypes } from "../live.js";
 import { messages } from "../messages.js";
 import { actions, mark, state } from "../parts.js";
@@ -11,12 +11,7 @@ import { cell, computed, each, html, untracked } from "../view.js";
 
 /** @typedef {import("../types.d.ts").TraceSession} TraceSession */
 
-const DURATIONS = /** @type {const} */ ([
-  [5_000, "5 s"],
-  [15_000, "15 s"],
-  [60_000, "1 min"],
-  [600_000, "10 min"],
-]);
+const DURATIONS_MS = [5_000, 15_000, 60_000, 600_000];
 
 export function tracesPage() {
   const query = () => place.value.query;
@@ -30,7 +25,7 @@ export function tracesPage() {
         <h1>Traces</h1>
         ${start(sessions.again)}
         <h2>Recent traces <span>kept for ten minutes</span></h2>
-        ${state(sessions, () => (all().length > 0 ? undefined : "No trace has run yet."))}
+        ${state(sessions, () => (all().length > 0 ? undefined : "No trace has run recently."))}
         <ol class="sessions">${each(all, ({ id }) => id, sessionRow)}</ol>
       </aside>
       ${() => {
@@ -116,7 +111,7 @@ function start(again) {
         (process) =>
           html`<option value=${process.peek().pid}>${nameOf(process.peek()).name}${onNode(process.peek().node)}</option>`,
       )}</datalist>
-      <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => (duration.value = Number(event.target.value))}>${DURATIONS.map(([ms, text]) => html`<option value=${ms} selected=${ms === duration.peek()}>${text}</option>`)}</select></label>
+      <label class="for">for <select aria-label="Duration" @change=${(/** @type {any} */ event) => (duration.value = Number(event.target.value))}>${DURATIONS_MS.map((ms) => html`<option value=${ms} selected=${ms === duration.peek()}>${typedDuration(ms)}</option>`)}</select></label>
       ${check(hasPayloads, "include message contents")}
       <span hidden=${() => kind.value !== "actor"}>${check(isFollowed, "also trace the messages that it causes")}</span>
       ${actions([{ label: "Start", request, done, show: () => "" }])}

@@ -216,6 +216,13 @@ scene("an operator is not offered the role admin for a new token", { at: "#/toke
   assert.deepEqual(await role.getByRole("button").allInnerTexts(), ["monitor", "read", "operate"]);
 });
 
+scene("the command of an empty form has a placeholder", { at: "#/tokens", isSignedIn: true }, async (page) => {
+  await press(page, "New token");
+  const form = page.getByRole("group", { name: "New token" });
+  await press(form, "Copy as command");
+  await form.locator(".command", { hasText: "token create NAME " }).waitFor();
+});
+
 scene("a token with scopes is told what it lacks", { at: "#/tokens" }, async (page) => {
   await signInWith(page, "narrow", { role: "admin", scopes: ["audit", "trace.list"] });
   await page.getByText("needs the scope “token.list”").waitFor();

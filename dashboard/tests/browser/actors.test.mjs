@@ -20,7 +20,7 @@ const PAGES = {
   Supervision: /on purpose/,
   Messages: /Crasher/,
   Logs: /with_logs/,
-  Traces: /No trace has run yet/,
+  Traces: /No trace has run recently/,
   Profiles: /No profile has been recorded yet/,
   Experiments: /No experiment has run yet/,
   Operations: /process\.list|findings/,

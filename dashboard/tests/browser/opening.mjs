@@ -1,4 +1,5 @@
 // Opens all parts of a page that can be opened: folded sections, tabs, forms and menus.
+import { until } from "./cluster.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -18,14 +19,16 @@ const LOADING = '.waiting, .as-command[aria-expanded="true"]:not(:has(~ .command
  * @param {Page} page
  */
 export async function unfold(page) {
-  await page.waitForFunction(async (loading) => {
+  const isUnfolded = async (/** @type {string} */ loading) => {
     const isShown = (/** @type {Element} */ element) => element.checkVisibility();
     const folded = [...document.querySelectorAll("details:not([open])")].filter(isShown);
     for (const details of folded) details.setAttribute("open", "");
     // A section fills itself in its event `toggle`, and a picture after it has been laid out.
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     return folded.length === 0 && ![...document.querySelectorAll(loading)].some(isShown);
-  }, LOADING);
+  };
+  // `page.waitForFunction` would take the promise of an async function for success.
+  await until("nothing on the page is loading", () => page.evaluate(isUnfolded, LOADING));
 }
 
 /**

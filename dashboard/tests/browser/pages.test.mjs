@@ -68,3 +68,11 @@ for (const { at, title, shown } of VIEWS)
   scene(`the view at ${at} belongs to the entry ${title}`, { at, isSignedIn: true }, (page) =>
     check(page, title, shown),
   );
+
+scene("a filter by health does not claim that no other actors exist", { at: "#/actors" }, async (page) => {
+  const filters = page.getByRole("group", { name: "Health" });
+  await filters.getByRole("button", { name: /[1-9]\d* healthy/ }).waitFor();
+  await filters.getByRole("button", { name: /critical/ }).click();
+  await page.getByText("No actor matches").waitFor();
+  assert.doesNotMatch(await filters.getByRole("button", { name: /healthy/ }).innerText(), /\d/);
+});
