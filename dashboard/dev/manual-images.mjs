@@ -1,22 +1,44 @@
 // Takes the pictures of the manual again, in docs/images: `node dev/manual-images.mjs`, after a change of the pages.
+// Use an idle machine that has the font Inter, and set ARSENAL_PROGRAM to `arsenal`, which adds no page of its own.
 import { fileURLToPath } from "node:url";
 import { launch } from "../tests/browser/chromium.mjs";
-import { program, startCluster } from "../tests/browser/cluster.mjs";
+import { program, startCluster, until } from "../tests/browser/cluster.mjs";
 import { startService } from "../tests/browser/service.mjs";
 
+/** @typedef {import("../tests/browser/chromium.mjs").Page} Page */
+
+/** The sample problems: a cut link, a crash loop, a stuck handler and a growing mailbox. */
+const PROBLEM_COUNT = 4;
 const folder = fileURLToPath(new URL("../../docs/images/", import.meta.url));
 const cluster = await startCluster({ http: 4530, listen: 7530 });
 const service = await startService();
 const browser = await launch();
 
-/** @param {string} name @param {"light" | "dark"} colorScheme @param {(page: import("../tests/browser/chromium.mjs").Page) => Promise<void>} prepare */
+/** @param {string} name @param {"light" | "dark"} colorScheme @param {(page: Page) => Promise<void>} prepare */
 async function take(name, colorScheme, prepare) {
-  const viewport = { width: 1280, height: 760 };
+  const viewport = { width: 1280, height: 820 };
   const page = await browser.newPage({ viewport, colorScheme, deviceScaleFactor: 1.5 });
   await prepare(page);
+  await page.mouse.move(0, 0); // a row under the pointer is highlighted, and freezes the order of its table
   await page.waitForTimeout(3000); // curves need a few values
   await page.screenshot({ path: `${folder}${name}.png` });
   await page.close();
+}
+
+/**
+ * Opens a page with a sign-in and with unlocked controls.
+ * @param {Page} page @param {{ url: string, token: string }} server @param {string} address
+ */
+async function openUnlocked(page, { url, token }, address) {
+  await page.request.post(`${url}/-/session`, { data: { token } });
+  await page.goto(`${url}/${address}`);
+  await page.getByRole("button", { name: "Unlock controls" }).click();
+}
+
+/** True if all sample problems are alerts, so that their findings have all controls. */
+async function areProblemsAlerts() {
+  const { firing } = await cluster.call("GET", "/api/v1/health/alerts");
+  return firing.length >= PROBLEM_COUNT;
 }
 
 /** The cluster with the trouble, the service and an address without a server, as another node shows them. */
@@ -28,11 +50,8 @@ async function takeClusters() {
   ]);
   const flags = [...settings, "eu.changes=true"].flatMap((each) => ["--clusters", each]);
   const args = ["serve", "--listen", "127.0.0.1:7535", "--cluster-name", "staging", ...flags];
-  const { url, token, stop } = await startService({ file: program, port: 4535, args });
-  await take("clusters", "light", async (page) => {
-    await page.request.post(`${url}/-/session`, { data: { token } });
-    await page.goto(`${url}/#/clusters`);
-  }).finally(stop);
+  const staging = await startService({ file: program, port: 4535, args });
+  await take("clusters", "light", (page) => openUnlocked(page, staging, "#/clusters")).finally(staging.stop);
 }
 
 try {
@@ -40,10 +59,13 @@ try {
     await page.goto(`${service.url}/docs/#/operations/item.create?with={"name":"Tea","cents":250}`);
   });
   await cluster.call("POST", "/api/v1/trouble");
-  await new Promise((done) => setTimeout(done, 35_000)); // a mailbox grows, a handler is stuck
-  await take("now", "light", async (page) => void (await page.goto(`${cluster.url}/#/now`)));
+  await take("now", "light", async (page) => {
+    // The page is open while the problems grow, so that its curves get their values.
+    await openUnlocked(page, cluster, "#/now");
+    await until("the sample problems are alerts", areProblemsAlerts, 120_000);
+  });
   await take("actors", "dark", async (page) => {
-    await page.goto(`${cluster.url}/#/actors`);
+    await openUnlocked(page, cluster, "#/actors");
     await page.getByText("leaky.0").first().click();
   });
   await takeClusters();
