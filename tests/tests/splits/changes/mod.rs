@@ -86,7 +86,7 @@ fn every_defect_of_changes_turns_a_stop_red() {
     ];
     for (defect, (change, condition)) in Defect::OF_CHANGES.into_iter().zip(plots) {
         let first = Plot { change, condition }.number() * SEEDS_PER_PLOT;
-        let stops = (0..STOPS_FOR_DEFECTS).step_by(7);
-        seeds.assert_detected(stops.map(|stop| first + stop), &[defect]);
+        // Every stop, as in the long run: a defect may show at a few only, which a sample can miss.
+        seeds.assert_detected(first..first + STOPS_FOR_DEFECTS, &[defect]);
     }
 }
