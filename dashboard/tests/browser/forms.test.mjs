@@ -193,7 +193,7 @@ async function runInPage({ address, id, label, result, ms }) {
   (await until(`the button ${label}`, () => buttons.find(({ textContent }) => textContent === label))).click();
   const view = await until("an answer", () => (answer() === before ? undefined : answer()));
   // Long lists are shown in parts, and long parts are folded.
-  for (let hidden; (hidden = view.querySelector("details.fold:not([open]), button.more")); ) {
+  for (let hidden; (hidden = view.querySelector("details.fold:not([open]), button.more"));) {
     const element = hidden;
     if (element.matches("button")) {
       const left = element.textContent;
