@@ -104,8 +104,8 @@ def lines_by_function(crate):
 
 
 def counted(crate):
-    folder = TARGET / "release" / "deps"
-    files = sorted(folder.glob(f"{crate.replace('-', '_')}-*.ll"), key=lambda file: file.stat().st_mtime)
+    folder = TARGET / "release" / "build" / crate
+    files = sorted(folder.glob("*/out/*.ll"), key=lambda file: file.stat().st_mtime)
     counts, name, comment = collections.Counter(), None, ""
     with files[-1].open() as text:
         for line in text:

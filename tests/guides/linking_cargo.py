@@ -70,9 +70,12 @@ def link(is_test: bool) -> Path:
     command = ["rustc", "src/main.rs", "--crate-name", package["name"], "-o", str(program)]
     command += ["--edition", package["edition"], "-g", "--deny", "warnings"]
     command += ["--test"] if is_test else []
-    for library in choose_libraries(dependencies):
+    build = choose_build(dependencies)
+    for library in find_libraries(build, dependencies):
         command += ["--extern", f"{library.name}={library.file}"]
-        command += ["-L", f"dependency={library.file.parent}"]
+    # cargo gives each library a folder of its own.
+    for artifact in build:
+        command += ["-L", f"dependency={artifact.file.parent}"]
     variables = {
         "CARGO_CRATE_NAME": package["name"],
         "CARGO_MANIFEST_DIR": os.getcwd(),
@@ -85,18 +88,24 @@ def link(is_test: bool) -> Path:
     return program
 
 
-def choose_libraries(dependencies: dict[str, Any]) -> list[Artifact]:
-    """Returns the libraries of the smallest build that has all dependencies."""
+def choose_build(dependencies: dict[str, Any]) -> list[Artifact]:
+    """Returns the smallest build that has all dependencies."""
     for size in ("service", "actors", "cluster"):
-        libraries = {
-            name: artifact
-            for artifact in read_build(size)
-            for name, dependency in dependencies.items()
-            if satisfies(artifact, name, dependency)
-        }
-        if len(libraries) == len(dependencies):
-            return list(libraries.values())
+        build = read_build(size)
+        if len(find_libraries(build, dependencies)) == len(dependencies):
+            return build
     sys.exit(f"no build of the workspace has these dependencies: {dependencies}")
+
+
+def find_libraries(build: list[Artifact], dependencies: dict[str, Any]) -> list[Artifact]:
+    """Returns one library for each of the dependencies that the build has."""
+    libraries = {
+        name: artifact
+        for artifact in build
+        for name, dependency in dependencies.items()
+        if satisfies(artifact, name, dependency)
+    }
+    return list(libraries.values())
 
 
 def satisfies(artifact: Artifact, name: str, dependency: str | dict[str, Any]) -> bool:

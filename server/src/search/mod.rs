@@ -131,10 +131,12 @@ fn flags_for_test(file: &Path, seeds: u64) -> Result<SearchFlags, Failure> {
     Ok(flags)
 }
 
-/// Returns `target/debug/experiments` for a test program in `target/debug/deps`.
+/// Returns `target/debug/experiments` for a test program in `target/debug/build/PACKAGE/HASH/out`.
 fn results_folder_of_tests() -> Option<PathBuf> {
     let test_program = env::current_exe().ok()?;
-    let profile_folder = test_program.parent()?.parent()?;
+    let build_folder =
+        test_program.ancestors().nth(4).filter(|folder| folder.ends_with("build"))?;
+    let profile_folder = build_folder.parent()?;
     Some(profile_folder.join("experiments"))
 }
 
