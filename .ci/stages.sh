@@ -55,7 +55,7 @@ stage_scripts() {
             npm run --silent --prefix dashboard/tests "$script"
         done
     else
-        skip "types, lint and units of the dashboard" "Node.js 20 with npm"
+        skip "types, lint and units of the dashboard" "Node.js 26 with npm"
     fi
     if by_pip python-checks 'ruff==0.17.8' 'mypy==2.5.0'; then
         check_python "$target/python-checks/bin"
@@ -274,7 +274,7 @@ from rig.network import has_namespaces; sys.exit(not has_namespaces())'; then
 }
 
 stage_clients() {
-    has_node && has_python || { skip "the clients" "Node.js 20 with npm, and Python 3.11 with venv"; return; }
+    has_node && has_python || { skip "the clients" "Node.js 26 with npm, and Python 3.11 with venv"; return; }
     build_programs
     ARSENAL="$target/heavy/arsenal" clients/run python typescript
 }
@@ -285,7 +285,7 @@ install_realworld_checks() {
 }
 
 stage_realworld() {
-    has_node || { skip "the example realworld" "Node.js 20 with npm"; return; }
+    has_node || { skip "the example realworld" "Node.js 26 with npm"; return; }
     export ARSENAL_REALWORLD="${ARSENAL_REALWORLD:-../shared/public/realworld}"
     [[ -d "$ARSENAL_REALWORLD" ]] || { skip "the example realworld" "its suite in $ARSENAL_REALWORLD"; return; }
     finish install_realworld_checks
@@ -306,7 +306,7 @@ has_chromium() {
 
 stage_pages() {
     has_chromium || by_apt chromium:chromium-headless-shell chromium:fonts-dejavu-core
-    has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 20 with npm, and Chromium"; return; }
+    has_node && has_chromium || { skip "the pages of the dashboard" "Node.js 26 with npm, and Chromium"; return; }
     install_node_modules
     build_programs
     # With the whole workspace, this program would be a node of a cluster.
@@ -331,7 +331,7 @@ stage_doc() {
     linted python3 -B tests/released/generator/check_new_types.py "${locked[@]}" --features arsenal-tests/heavy ||
         code=$?
     ((code == 3)) || return "$code"
-    skip "whether new public types can grow" "rustdoc 1.95"
+    skip "whether new public types can grow" "rustdoc 1.100"
 }
 
 stage_messages() {

@@ -18,7 +18,7 @@ has_python() {
 }
 
 has_node() {
-    has npm && node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'
+    has npm && node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)'
 }
 
 # by_apt PROGRAM:PACKAGE...: installs the packages of the programs that are missing, but only on a machine of CI.
@@ -55,13 +55,13 @@ cargo_tool() {
 
 # Public readers of what a node serves. A test whose reader cannot be had reports that itself.
 install_readers() {
-    if by_pip openapi-validator 'openapi-spec-validator>=0.7,<1'; then
+    if by_pip openapi-validator 'openapi-spec-validator>=0.9,<1'; then
         export ARSENAL_OPENAPI_VALIDATOR="$target/openapi-validator/bin/openapi-spec-validator"
     fi
-    if by_pip metrics-parser 'prometheus-client>=0.20,<1'; then
+    if by_pip metrics-parser 'prometheus-client>=0.27,<1'; then
         export ARSENAL_METRICS_PYTHON="$target/metrics-parser/bin/python"
     fi
-    if by_pip mcp-client 'mcp>=1.12,<2'; then
+    if by_pip mcp-client 'mcp>=2.4,<3'; then
         export ARSENAL_MCP_PYTHON="$target/mcp-client/bin/python"
     fi
 }

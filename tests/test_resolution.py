@@ -15,7 +15,7 @@ TARGET = (REPOSITORY / os.environ.get("CARGO_TARGET_DIR", "target")) / "resoluti
 SIZES = {"service": [], "actors": ["actors"], "cluster": ["cluster"]}
 OF_THE_CLUSTER = re.compile(r"ractor|openraft|chitchat|protoc|arsenal-(cluster|runtime|server)")
 # A node needs exactly these: docs/dependencies.md says so.
-PINNED_FOR_A_NODE = re.compile(r"chitchat|openraft|ractor_cluster")
+PINNED_FOR_A_NODE = re.compile(r"chitchat|openraft|ractor")
 
 
 def read_toml(path):
@@ -165,9 +165,9 @@ class Resolves(unittest.TestCase):
         pinned = {each["name"] for each in of_pre_releases if each["req"].startswith("=")}
         self.assertEqual({each["name"] for each in of_pre_releases}, pinned)
 
-    def test_the_size_actors_resolves_for_the_oldest_compiler(self):
+    def test_the_largest_size_resolves_for_the_oldest_compiler(self):
         oldest = read_toml(REPOSITORY / "Cargo.toml")["workspace"]["package"]["rust-version"]
-        packages = Program(self, "actors", rust_version=oldest).packages()
+        packages = Program(self, "cluster", rust_version=oldest).packages()
         too_new = [
             each["name"]
             for each in packages

@@ -81,7 +81,7 @@ pub const IDEMPOTENCY_BYTES_MAX: usize = 64 << 20;
 
 /// Time for which such an answer is remembered, unless others need its room: one day, as in other
 /// APIs.
-pub const IDEMPOTENCY_KEPT: Duration = Duration::from_secs(24 * 60 * 60);
+pub const IDEMPOTENCY_KEPT: Duration = Duration::from_hours(24);
 
 /// Maximum length of an `Idempotency-Key`, in characters.
 pub const IDEMPOTENCY_KEY_LENGTH_MAX: usize = 255;
@@ -112,7 +112,7 @@ pub const HEARTBEAT_AFTER: Duration = Duration::from_secs(15);
 
 /// The remaining time that the function of a running stream sees: its client may stay as long as it
 /// likes. Operations that it invokes have their own time limits.
-pub const STREAM_TIME: Duration = Duration::from_secs(365 * 24 * 3600);
+pub const STREAM_TIME: Duration = Duration::from_hours(365 * 24);
 
 /// Maximum number of long operations that run on one node at once.
 pub const RUNS_MAX: usize = 64;
@@ -121,7 +121,7 @@ pub const RUNS_MAX: usize = 64;
 pub const RUN_RESULT_BYTES_MAX: usize = 1 << 20;
 
 /// Time for which an ended run is kept, unless others need its room.
-pub const RUN_KEPT: Duration = Duration::from_secs(60 * 60);
+pub const RUN_KEPT: Duration = Duration::from_hours(1);
 
 /// Maximum number of ended runs that one node keeps.
 pub const RUNS_KEPT_MAX: usize = 1000;

@@ -108,7 +108,7 @@ fn is_at(_: &File, _: &Path) -> bool {
 
 /// Returns the nodes of this user that run on this machine, lowest address first.
 pub fn nodes() -> Vec<LocalNode> {
-    folder().map(|folder| nodes_in(&folder)).unwrap_or_default()
+    folder().map_or_default(|folder| nodes_in(&folder))
 }
 
 fn nodes_in(folder: &Path) -> Vec<LocalNode> {
@@ -136,25 +136,7 @@ fn has_ended(file: &Path) -> bool {
     !locked.is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock)
 }
 
-/// Takes the lock that `File::try_lock` takes from Rust 1.89 on.
-#[cfg(unix)]
-#[expect(
-    unsafe_code,
-    reason = "rustix for this one call would be a fortieth of the smallest build"
-)]
-pub fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
-    use std::os::fd::AsRawFd as _;
-    let kind = if is_shared { libc::LOCK_SH } else { libc::LOCK_EX };
-    // SAFETY: `flock` takes no pointer, and the borrowed file keeps its descriptor open.
-    match unsafe { libc::flock(file.as_raw_fd(), kind | libc::LOCK_NB) } {
-        0 => Ok(()),
-        _ => Err(io::Error::last_os_error()),
-    }
-}
-
 /// Locks a file until it is closed, without waiting.
-#[cfg(not(unix))]
-#[clippy::msrv = "1.89"]
 pub fn try_lock(file: &File, is_shared: bool) -> io::Result<()> {
     Ok(if is_shared { file.try_lock_shared() } else { file.try_lock() }?)
 }

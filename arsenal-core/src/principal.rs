@@ -288,7 +288,7 @@ impl Principal {
     }
 
     fn with_particulars(mut self, change: impl FnOnce(&mut Particulars)) -> Self {
-        let mut particulars = self.particulars.take().map(Arc::unwrap_or_clone).unwrap_or_default();
+        let mut particulars = self.particulars.take().map_or_default(Arc::unwrap_or_clone);
         change(&mut particulars);
         // Callers are compared, so there is only one way to have no particulars.
         self.particulars = (particulars != Particulars::default()).then(|| Arc::new(particulars));

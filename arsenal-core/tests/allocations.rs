@@ -3,12 +3,7 @@
 //! Time is measured in `benches/`. Allocations are counted here, because their number is the same
 //! on every machine. This is a separate test binary, because its allocator counts.
 
-#![expect(
-    unused_crate_dependencies,
-    clippy::tests_outside_test_module,
-    clippy::unwrap_used,
-    reason = "a test binary"
-)]
+#![expect(clippy::tests_outside_test_module, clippy::unwrap_used, reason = "a test binary")]
 
 use std::{
     alloc::{GlobalAlloc, Layout, System},

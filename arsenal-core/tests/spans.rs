@@ -1,12 +1,7 @@
 //! The log of a process whose spans are created on demand. The subscriber is global, so this is a
 //! separate test binary with one test.
 
-#![expect(
-    unused_crate_dependencies,
-    clippy::tests_outside_test_module,
-    clippy::unwrap_used,
-    reason = "a test binary"
-)]
+#![expect(clippy::tests_outside_test_module, clippy::unwrap_used, reason = "a test binary")]
 
 use std::{
     io::{self, Write},

@@ -9,7 +9,7 @@ use std::process::Command;
 use arsenal_test_support::skip;
 
 /// The compiler that the `.stderr` files were written with.
-const COMPILER: &str = "rustc 1.95.";
+const COMPILER: &str = "rustc 1.100.";
 
 #[test]
 fn messages() {

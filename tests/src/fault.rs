@@ -14,7 +14,6 @@ use arsenal_core::{locks::IgnorePoison as _, prelude::*};
 
 /// Panics.
 #[operation(post, "/api/v1/test/panic", partition = any)]
-#[expect(clippy::panic, reason = "the operation exists to panic")]
 pub(crate) async fn panic() -> Result<String, OperationError> {
     panic!("a secret of the program")
 }

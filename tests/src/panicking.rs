@@ -16,7 +16,6 @@ impl Actor for Panicking {
     type State = ();
     type Arguments = ();
 
-    #[expect(clippy::panic, reason = "the actor is to misbehave")]
     async fn pre_start(&self, _: ActorRef<bool>, (): ()) -> Result<(), ActorProcessingErr> {
         panic!("it cannot start")
     }

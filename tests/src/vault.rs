@@ -48,7 +48,7 @@ fn vault(
     logins: Vec<Login>,
 ) -> Result<Child, OperationError> {
     let moved = ChildStart::current().state::<Contents>()?;
-    let session_token = moved.map(|moved| moved.session_token).unwrap_or_default();
+    let session_token = moved.map_or_default(|moved| moved.session_token);
     Ok(Child::actor(Vault, Contents { password, session_token, logins }))
 }
 

@@ -67,6 +67,8 @@ fn length(value: &impl Serialize) -> usize {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -82,7 +84,7 @@ mod tests {
     fn a_first_row_that_does_not_fit_is_given_or_left_out_as_was_said() {
         let rows = vec!["x".repeat(ROWS_BYTES_MAX), String::new()];
         assert_eq!(FrameBudget::of(FirstRow::Always, rows.clone()).len(), 1);
-        assert!(FrameBudget::of(FirstRow::IfItFits, rows).is_empty());
+        assert_matches!(FrameBudget::of(FirstRow::IfItFits, rows)[..], []);
     }
 
     #[test]

@@ -48,12 +48,12 @@ pub fn hide_arguments(blueprint: &str, arguments: &mut Map<String, Value>) {
     }
     let given_count = arguments.len();
     let blueprint = BLUEPRINTS.get(blueprint);
-    let parameters = blueprint.map(|blueprint| blueprint.parameters).unwrap_or_default();
+    let parameters = blueprint.map_or_default(|blueprint| blueprint.parameters);
     arguments.retain(|name, _| parameters.iter().any(|parameter| parameter.name == name));
     if let Some(BlueprintSecrets { secrets: Some(secrets), .. }) = blueprint {
         let mut object = Value::Object(mem::take(arguments));
         secrets.hide(&mut object);
-        *arguments = object.as_object_mut().map(mem::take).unwrap_or_default();
+        *arguments = object.as_object_mut().map_or_default(mem::take);
     }
     if arguments.len() < given_count {
         arguments.insert(HIDDEN.to_owned(), HIDDEN.into());

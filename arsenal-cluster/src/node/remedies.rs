@@ -47,12 +47,12 @@ impl Site for ClusterSite {
 
     fn nodes(&self) -> BTreeMap<NodeName, NodeState> {
         let voters = self.node.electorate().voters;
-        let cuts = faulty(&self.node).map(|network| network.links()).unwrap_or_default();
+        let cuts = faulty(&self.node).map_or_default(|network| network.links());
         let state_of = |name: &NodeName, generation, age, card: Option<&NodeCard>| NodeState {
             generation,
             age_ms: milliseconds(age),
             version: card.map(version_of),
-            labels: card.map(NodeCard::placement_labels).unwrap_or_default(),
+            labels: card.map_or_default(NodeCard::placement_labels),
             is_voter: voters.contains(name),
             is_cut: cuts.iter().any(|cut| cut.peer.id.name == *name),
             ..NodeState::STEADY

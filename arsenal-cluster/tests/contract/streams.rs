@@ -1,6 +1,6 @@
 //! The checks of streams that apply to every network.
 
-use std::time::Duration;
+use std::{assert_matches, time::Duration};
 
 use arsenal_cluster::{
     endpoint::{STREAM_ITEMS_MAX, STREAMS_OPENED_MAX},
@@ -178,6 +178,6 @@ pub(crate) async fn killed(world: &mut impl World) {
     let last = timeout(Duration::from_secs(1), incoming.next()).await.expect("it is lost at once");
     assert_eq!((last, incoming.next().await), (Some(Err(CallError::Lost)), None));
     println!("lost {:?} after the kill", begun.elapsed());
-    assert!(world.a().endpoint.peers().is_empty());
-    assert!(world.a().network.violations().is_empty());
+    assert_matches!(world.a().endpoint.peers()[..], []);
+    assert_matches!(world.a().network.violations()[..], []);
 }

@@ -1,6 +1,6 @@
 //! The checks that apply to every network.
 
-use std::time::Duration;
+use std::{assert_matches, time::Duration};
 
 use arsenal_cluster::{
     endpoint::{CALLS_IN_FLIGHT_MAX, SUSPECT_AFTER, UNREAD_BYTES_MAX},
@@ -179,7 +179,7 @@ pub(crate) async fn killed(world: &mut impl World) {
     world.kill_b();
     world.a().log.wait(&Event::Down(b, Down::Closed), 1, Duration::from_secs(1)).await;
     assert_eq!(world.call("echo", SOON).await, Err(CallError::Unavailable));
-    assert!(world.a().network.violations().is_empty());
+    assert_matches!(world.a().network.violations()[..], []);
 }
 
 pub(crate) async fn restarted(world: &mut impl World) {

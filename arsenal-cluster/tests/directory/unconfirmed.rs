@@ -1,5 +1,7 @@
 //! New children that the voters cannot decide on, or must not keep.
 
+use std::assert_matches;
+
 use arsenal_cluster::{
     simulation::SimulatedCluster,
     supervisor::{DesiredChild, Redistribution},
@@ -67,7 +69,7 @@ fn assert_gone(cluster: &mut SimulatedCluster) {
     form(cluster);
     cluster.world_mut().run(5 * SECOND);
     assert_eq!([0, 1, 2].map(|slot| listed(cluster, slot)), [None; 3]);
-    assert!(running(cluster, "p").is_empty());
+    assert_matches!(running(cluster, "p")[..], []);
 }
 
 #[test]

@@ -39,7 +39,7 @@ thread_local! {
 /// Notes the rules that a value breaks, and returns the text for its error.
 #[cold]
 pub(super) fn note_broken_rules(reasons: Vec<Reason>) -> String {
-    let text = reasons.first().map(|first| first.message.clone()).unwrap_or_default();
+    let text = reasons.first().map_or_default(|first| first.message.clone());
     BROKEN_RULES.set(reasons);
     text
 }

@@ -135,7 +135,7 @@ impl<'a> RequestDraft<'a> {
     fn path(&self) -> String {
         let route = self.operation.routes().next().unwrap_or_default();
         path_template::fill(&route, |segment, name| {
-            let text = self.path_values.get(name).map(texts).unwrap_or_default().join(",");
+            let text = self.path_values.get(name).map_or_default(texts).join(",");
             pinned_value(&text, segment, self.operation.is_built_in)
         })
     }

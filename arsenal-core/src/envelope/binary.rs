@@ -194,11 +194,11 @@ mod tests {
         for number in (0..u64::BITS).flat_map(|bits| [1 << bits, u64::MAX >> bits]) {
             let mut written = Vec::new();
             Writer(&mut written).number(number);
-            assert_eq!(written, postcard::to_stdvec(&number).unwrap());
+            assert_eq!(written, postcard::to_vec(&number).unwrap());
             assert_eq!(Reader(&written).number(), Some(number));
         }
-        assert_eq!(postcard::to_stdvec(&ROLES).unwrap(), ROLES.map(|role| role as u8));
-        assert_eq!(postcard::to_stdvec(&MODES).unwrap(), MODES.map(|mode| mode as u8));
+        assert_eq!(postcard::to_vec(&ROLES).unwrap(), ROLES.map(|role| role as u8));
+        assert_eq!(postcard::to_vec(&MODES).unwrap(), MODES.map(|mode| mode as u8));
     }
 
     #[test]

@@ -124,7 +124,7 @@ fn schemes(registry: &Registry, added: &[Arc<DescribedOperation>]) -> Value {
     let mut document = json!({ "components": { "securitySchemes": own_schemes } });
     let with_callers = added.iter().filter(|operation| !operation.schemes.is_empty());
     merge(&mut document, &with_callers.cloned().collect::<Vec<_>>());
-    document.pointer_mut("/components/securitySchemes").map(Value::take).unwrap_or_default()
+    document.pointer_mut("/components/securitySchemes").map_or_default(Value::take)
 }
 
 /// Returns the head of the document for the public, which has only what the program itself says. Returns `None` if the program

@@ -114,7 +114,7 @@ impl Rendering {
     }
 
     fn tag(&self, version: Option<Version>) -> String {
-        let version = version.map(|version| format!("-{version}")).unwrap_or_default();
+        let version = version.map_or_default(|version| format!("-{version}"));
         format!("\"{:016x}{version}\"", self.hash)
     }
 

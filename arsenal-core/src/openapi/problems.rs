@@ -168,9 +168,8 @@ pub(super) fn add_fields(
         for case in own_cases(spec, &status) {
             let mut fields =
                 schemas.of(|generator| fields_of(case.code, generator).unwrap_or_default());
-            properties.extend(
-                fields.get_mut("properties").map(Value::take).map(keywords).unwrap_or_default(),
-            );
+            properties
+                .extend(fields.get_mut("properties").map(Value::take).map_or_default(keywords));
         }
         let content = responses.get_mut(&status).and_then(|response| response.get_mut("content"));
         let schema =

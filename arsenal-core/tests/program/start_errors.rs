@@ -88,7 +88,7 @@ operations! {
 fn problems(names: &[&str]) -> Vec<String> {
     let specs: Vec<_> = Registry::linked().filter(|spec| names.contains(&spec.name)).collect();
     assert_eq!(specs.len(), names.len(), "{names:?}");
-    Registry::from_specs(specs).err().map(|error| error.problems().to_vec()).unwrap_or_default()
+    Registry::from_specs(specs).err().map_or_default(|error| error.problems().to_vec())
 }
 
 #[track_caller]

@@ -44,8 +44,7 @@ pub(super) fn expand(input: &DeriveInput, answer: &AnswerType) -> TokenStream {
             #mark
             #[automatically_derived]
             impl #parameters __arsenal::IntoReply for #ident #arguments #conditions {
-                // Before Rust 1.89, only braces let the temporary live as long as the constant.
-                const SHAPE: &'static __arsenal::AnswerShape = &__arsenal::AnswerShape::Cases { 0: &[#(#cases),*] };
+                const SHAPE: &'static __arsenal::AnswerShape = &__arsenal::AnswerShape::Cases(&[#(#cases),*]);
 
                 fn into_reply(self) -> ::core::result::Result<__arsenal::Reply, __arsenal::OperationError> {
                     match self { #(#arms)* }

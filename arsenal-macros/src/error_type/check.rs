@@ -131,7 +131,7 @@ fn case(
         code: problem.code.as_ref().map_or_else(own_name, LitStr::value),
         description: docs::text(attributes),
         suggestion: problem.suggestion,
-        fields: problem.fields.map(|key| sent_fields(&key, fields, errors)).unwrap_or_default(),
+        fields: problem.fields.map_or_default(|key| sent_fields(&key, fields, errors)),
         span,
     }))
 }
@@ -205,7 +205,7 @@ mod tests {
     fn mistakes(input: &DeriveInput) -> String {
         let mut errors = Errors::new();
         check(input, &mut errors);
-        errors.finish().err().map(|tokens| tokens.to_string()).unwrap_or_default()
+        errors.finish().err().map_or_default(|tokens| tokens.to_string())
     }
 
     #[test]

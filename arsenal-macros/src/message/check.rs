@@ -164,7 +164,7 @@ mod tests {
     fn mistakes(input: DeriveInput) -> String {
         let mut errors = Errors::new();
         check(input, &mut errors);
-        errors.finish().err().map(|tokens| tokens.to_string()).unwrap_or_default()
+        errors.finish().err().map_or_default(|tokens| tokens.to_string())
     }
 
     #[test]

@@ -18,8 +18,7 @@ pub(super) fn is_own_loop(item: &ImplItem) -> bool {
         return false;
     };
     let body = boxed_async_block(function, Form::of(&function.sig)).unwrap_or(&function.block);
-    let arms =
-        argument(&function.sig, 2).map(|message| arm_bodies(body, message)).unwrap_or_default();
+    let arms = argument(&function.sig, 2).map_or_default(|message| arm_bodies(body, message));
 
     let sends_of = |arm: &&Expr| count_sends(arm.to_token_stream(), myself);
     let awaits =

@@ -262,7 +262,7 @@ mod tests {
     fn read(tokens: TokenStream) -> (Attribute, String) {
         let mut errors = Errors::new();
         let attribute = Attribute::read(tokens, &mut errors);
-        let text = errors.finish().err().map(|tokens| tokens.to_string()).unwrap_or_default();
+        let text = errors.finish().err().map_or_default(|tokens| tokens.to_string());
         (attribute, text)
     }
 

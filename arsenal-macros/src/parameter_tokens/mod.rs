@@ -124,8 +124,7 @@ pub(crate) fn row_list(parameters: &[Parameter]) -> TokenStream {
             quote!(__arsenal::Rows::of::<#marker>(__arsenal::Location::#location))
         } else {
             let entry = entry(parameter);
-            // Before Rust 1.89, only braces let the temporary live as long as the constant.
-            quote!(__arsenal::Rows::Own { 0: &[#entry] })
+            quote!(__arsenal::Rows::Own(&[#entry]))
         }
     });
     quote!(&[#(#rows),*])

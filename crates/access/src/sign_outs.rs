@@ -86,7 +86,7 @@ impl SignOuts {
     /// Creates the table with the sign-outs of the local file.
     pub(crate) fn new(settings: Arc<dyn Settings>, data_dir: Option<&Path>) -> Self {
         let file = data_dir.map(|data_dir| data_dir.join(FILE_NAME));
-        let ended = file.as_deref().map(local_state::read).unwrap_or_default();
+        let ended = file.as_deref().map_or_default(local_state::read);
         Self {
             settings: data_dir.is_some().then_some(settings),
             file,

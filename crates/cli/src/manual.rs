@@ -26,7 +26,7 @@ const VARIABLES: [(&str, &str); 10] = [
 /// Returns the page in the format of `man`.
 pub(crate) fn page(program: &Command, catalogue: &Catalogue) -> String {
     let name = program.get_name().to_owned();
-    let about = program.get_about().map(ToString::to_string).unwrap_or_default();
+    let about = program.get_about().map_or_default(ToString::to_string);
     let mut roff = Roff::new();
     roff.control("TH", [name.as_str(), "1"]);
     roff.control("SH", ["NAME"]);
@@ -37,7 +37,7 @@ pub(crate) fn page(program: &Command, catalogue: &Catalogue) -> String {
     roff.text([bold(&name), roman(" "), italic("GROUP OPERATION"), roman(" [OPTIONS]")]);
     roff.control("SH", ["COMMANDS"]);
     for command in program.get_subcommands().filter(|command| !command.is_hide_set()) {
-        let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+        let about = command.get_about().map_or_default(ToString::to_string);
         roff.control("TP", []);
         roff.text([bold(command.get_name())]);
         roff.text([roman(about)]);

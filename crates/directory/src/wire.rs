@@ -114,7 +114,7 @@ pub(crate) async fn ask<Q: Serialize, A: DeserializeOwned>(
 pub(crate) fn encode(message: &impl Serialize) -> Bytes {
     let mut bytes = Vec::with_capacity(USUAL_BYTES);
     bytes.push(TAG);
-    let bytes = postcard::to_extend(message, bytes).expect("messages have no unknown lengths");
+    postcard::to_extend(message, &mut bytes).expect("messages have no unknown lengths");
     bytes.into()
 }
 

@@ -14,6 +14,6 @@ pub(crate) fn below(service: &Uri, known: &[&str], path: &str) -> String {
     let authority = service.authority().map_or("", http::uri::Authority::as_str);
     let base = service.path().trim_end_matches('/');
     let base = known.iter().find_map(|known| base.strip_suffix(known)).unwrap_or(base);
-    let query = service.query().map(|query| format!("?{query}")).unwrap_or_default();
+    let query = service.query().map_or_default(|query| format!("?{query}"));
     format!("{scheme}://{authority}{base}{path}{query}")
 }

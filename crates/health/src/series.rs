@@ -328,7 +328,7 @@ mod tests {
         for (index, series) in open::Series::ALL.iter().copied().enumerate() {
             assert_eq!(series.index(), index, "{series:?}");
             assert_eq!(open::Series::of_number(u8::try_from(index).unwrap()), Some(series));
-            let json = postcard::to_stdvec(&series).unwrap();
+            let json = postcard::to_vec(&series).unwrap();
             assert_eq!(usize::from(json[0]), index, "{series:?}");
         }
         assert_eq!(Series::of_number(255), None);

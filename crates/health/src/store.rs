@@ -169,7 +169,7 @@ fn encode(summary: &Summary) -> Vec<u8> {
         operations: summary.operations,
         handlers: summary.handlers,
     };
-    postcard::to_stdvec(&stored).expect("it has a known length")
+    postcard::to_vec(&stored).expect("it has a known length")
 }
 
 fn decode(at: u32, bytes: &[u8]) -> Option<Summary> {

@@ -20,7 +20,7 @@ impl Timings {
     /// Adds `times` durations. A count that grows for ever starts again at zero; the difference of two readings is right
     /// nevertheless.
     pub fn add(&mut self, nanos: u64, times: u64) {
-        let power = (u64::BITS - nanos.leading_zeros()).saturating_sub(FIRST_POWER) as usize;
+        let power = nanos.bit_width().saturating_sub(FIRST_POWER) as usize;
         if let Some(count) = self.0.get_mut(power.min(BUCKETS - 1)) {
             let times = u32::try_from(times & u64::from(u32::MAX)).unwrap_or_default();
             *count = count.wrapping_add(times);

@@ -105,6 +105,8 @@ impl Watch {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use futures_util::{FutureExt as _, StreamExt as _};
 
     use super::*;
@@ -150,10 +152,10 @@ mod tests {
     #[test]
     fn without_a_place_it_begins_with_the_last_events_that_were_asked_for() {
         let log = log(5);
-        assert!(told(&log, None, 0).is_empty());
+        assert_matches!(told(&log, None, 0)[..], []);
         assert_eq!(told(&log, None, 2), ["4", "5"]);
         assert_eq!(told(&log, None, 100), ["1", "2", "3", "4", "5"]);
-        assert!(told(&self::log(0), None, 5).is_empty());
+        assert_matches!(told(&self::log(0), None, 5)[..], []);
     }
 
     #[test]

@@ -56,7 +56,7 @@ impl<T> DialTargets<T> {
                 Some(same) if same.peer.id == peer.id => same,
                 other => Entry {
                     kept: begin(peer.address),
-                    told: other.map(|other| other.told).unwrap_or_default(),
+                    told: other.map_or_default(|other| other.told),
                     peer,
                     found: None,
                     failure: None,

@@ -135,7 +135,7 @@ fn a_newcomer_takes_the_place_of_a_peer_that_is_gone_or_silent() {
         bring_up(&mut paths, 7, 5, 1);
         let older = peer("b#1", THERE).id;
         let newer = peer("b#2", THERE).id;
-        paths.ready(newer.clone(), 8, drawn(42), Instant::now()).unwrap();
+        paths.ready(newer, 8, drawn(42), Instant::now()).unwrap();
         steps(&mut paths);
         paths.end(&older, why);
         let steps = steps(&mut paths);

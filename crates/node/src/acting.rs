@@ -53,7 +53,7 @@ mod tests {
     fn first(precedence: Precedence<'_>, candidates: &str) -> String {
         let candidates: Vec<NodeName> =
             candidates.split_whitespace().map(|name| name.parse().unwrap()).collect();
-        precedence.first(&candidates).map(ToString::to_string).unwrap_or_default()
+        precedence.first(&candidates).map_or_default(ToString::to_string)
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use arsenal_membership::Resources;
 use arsenal_node::health::own_process;
-use sysinfo::{IS_SUPPORTED_SYSTEM, Process, System};
+use sysinfo::{Process, System};
 
 /// Samples the resource usage of this process only. CPU usage is measured between two samples, so
 /// the first sample has none.
@@ -15,7 +15,7 @@ pub(crate) struct Sampler {
 
 impl Sampler {
     pub(crate) fn new() -> Self {
-        Self { system: IS_SUPPORTED_SYSTEM.then(System::new), has_sampled: false }
+        Self { system: System::new().ok(), has_sampled: false }
     }
 
     pub(crate) fn sample(&mut self) -> Resources {
@@ -25,7 +25,7 @@ impl Sampler {
         Resources {
             cpu_percent: process.filter(|_| had_sampled).map(Process::cpu_usage),
             memory_bytes: process.map(Process::memory),
-            load_one_minute: Some(System::load_average().one),
+            load_one_minute: System::load_average().ok().map(|load| load.one),
         }
     }
 }

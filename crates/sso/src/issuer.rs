@@ -73,8 +73,7 @@ impl Discovery {
             optional(name)
                 .ok_or_else(|| SsoError(format!("the discovery document has no member `{name}`")))
         };
-        let methods =
-            document.get("token_endpoint_auth_methods_supported").map(as_list).unwrap_or_default();
+        let methods = document.get("token_endpoint_auth_methods_supported").map_or_default(as_list);
         let supports = |method: &str| methods.iter().any(|supported| supported == method);
         let has_only_post = supports("client_secret_post") && !supports("client_secret_basic");
         Ok(Self {

@@ -183,7 +183,7 @@ pub(crate) fn missing_claim(name: &str) -> OperationError {
 
 /// Returns the audiences of a token. The claim `aud` is either one text or a list of texts.
 pub(crate) fn audiences(claims: &Value) -> impl Iterator<Item = &str> {
-    claims.get("aud").map(as_list).unwrap_or_default().iter().filter_map(Value::as_str)
+    claims.get("aud").map_or_default(as_list).iter().filter_map(Value::as_str)
 }
 
 /// Returns a claim that is a time, in seconds since 1970.

@@ -35,7 +35,7 @@ fn the_remains_of_earlier_calls_are_no_frames() {
         // On its way, the thread may sleep elsewhere for a moment.
         loop {
             let stack = threads.stacks().into_iter().find(|stack| stack.label == label);
-            let mut addresses = stack.map(|stack| stack.addresses.to_vec()).unwrap_or_default();
+            let mut addresses = stack.map_or_default(|stack| stack.addresses.to_vec());
             addresses.sort_unstable();
             let names = format!("{:?}", resolve_without_lines(&addresses));
             // `Timespec` is the type with which the earlier call has read the clock.

@@ -74,7 +74,7 @@ impl Watch {
             "failure" => going_on(self.text(&format!("\"failure\":{data}}}"))),
             _ => {
                 let id = id.and_then(|id| serde_json::to_string(&id).ok());
-                let id = id.map(|id| format!(",\"id\":{id}")).unwrap_or_default();
+                let id = id.map_or_default(|id| format!(",\"id\":{id}"));
                 going_on(self.text(&format!("\"event\":{data}{id}}}")))
             }
         }
@@ -87,7 +87,7 @@ impl Watch {
 
 /// Returns the last frame of a watch.
 pub(super) fn over(number: u32, problem: Option<&str>) -> Frame {
-    let problem = problem.map(|problem| format!(",\"problem\":{problem}")).unwrap_or_default();
+    let problem = problem.map_or_default(|problem| format!(",\"problem\":{problem}"));
     Frame { text: format!("{{\"watch\":{number},\"over\":true{problem}}}"), over: Some(number) }
 }
 

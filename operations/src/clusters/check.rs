@@ -74,7 +74,7 @@ async fn rehearse(
     parts: Weighed<BTreeMap<String, BTreeMap<String, Value>>>,
     unread: Option<Weighed<Vec<String>>>,
 ) -> Result<Vec<NodeName>, OperationError> {
-    let unread = unread.map(|unread| unread.0).unwrap_or_default();
+    let unread = unread.map_or_default(|unread| unread.0);
     let saved = Description { format, parts: parts.0, unread };
     read_sides(&context, saved, cluster.as_deref()).await?;
     Ok(Vec::new())

@@ -16,7 +16,7 @@ fn sections(name: &str, command: &Command) -> String {
     let own = if rows.is_empty() {
         String::new()
     } else {
-        let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+        let about = command.get_about().map_or_default(ToString::to_string);
         format!("\n### `{name}`\n\n{about}.\n\n{}", table(&rows))
     };
     command
@@ -42,7 +42,7 @@ fn row(command: &str, flag: &Arg) -> Row {
     } else {
         (flag.get_env().map(|name| name.to_string_lossy().into_owned()), None)
     };
-    let help = flag.get_help().map(ToString::to_string).unwrap_or_default();
+    let help = flag.get_help().map_or_default(ToString::to_string);
     let (text, default) = help
         .strip_suffix(']')
         .and_then(|help| help.split_once(" [default: "))

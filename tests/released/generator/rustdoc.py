@@ -10,8 +10,8 @@ from pathlib import Path
 from crates import PublicApi
 
 ROOT = Path(__file__).resolve().parents[3]
-# The format changes with the compiler. This is that of Rust 1.95.
-FORMAT_VERSION = 57
+# The format changes with the compiler. This is that of Rust 1.100.
+FORMAT_VERSION = 61
 # As in CI, so that the dependencies are checked once.
 PROFILE = ["--profile", "heavy"]
 

@@ -1,12 +1,5 @@
 //! The ends and the limits of long operations, on a paused clock.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    clippy::panic,
-    reason = "a test fails if something is missing, and one function panics"
-)]
-
 use std::{future::pending, sync::Arc, time::Duration};
 
 use arsenal_core::{

@@ -315,37 +315,6 @@ fn no_size_compiles_more_crates_than_its_budget() {
     }
 }
 
-/// Clippy checks the code of our own crates against the version that they declare. `test_resolution.py` checks that
-/// cargo finds versions of the other crates for it.
-#[test]
-fn the_size_actors_asks_for_no_newer_compiler_than_the_workspace() {
-    let minor = |version: &str| version.split('.').nth(1).unwrap().parse::<u32>().unwrap();
-    // A build has not fetched the packages of other platforms.
-    let metadata = cargo(&["metadata", "--format-version=1", "--filter-platform=host-tuple"]);
-    let metadata: serde_json::Value = serde_json::from_str(&metadata).unwrap();
-    let arguments = "tree --package arsenal --features actors --edges normal,build --prefix none";
-    let tree = cargo(&arguments.split(' ').collect::<Vec<_>>());
-    let newer: Vec<String> = (metadata["packages"].as_array().unwrap().iter())
-        .filter(|package| package["source"].is_null())
-        .filter(|package| {
-            package["rust_version"].as_str().is_some_and(|version| minor(version) > 88)
-        })
-        .map(|package| {
-            format!(
-                "{} v{}",
-                package["name"].as_str().unwrap(),
-                package["version"].as_str().unwrap()
-            )
-        })
-        .collect();
-    assert!(newer.iter().any(|package| package.starts_with("arsenal-server ")), "{newer:?}");
-    let linked: Vec<_> = newer
-        .iter()
-        .filter(|package| tree.lines().any(|line| line.starts_with(*package)))
-        .collect();
-    assert!(linked.is_empty(), "{linked:?}");
-}
-
 /// Asserts that a package without its default features depends on no package with these beginnings of names, not even
 /// indirectly. Arguments of cargo may follow the name of the package.
 fn assert_needs_none(package: &str, forbidden: &[&str]) {

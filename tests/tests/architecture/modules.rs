@@ -1,6 +1,7 @@
 //! The top modules of a crate import each other in one direction only.
 
 use std::{
+    assert_matches,
     collections::{BTreeMap, BTreeSet},
     fs,
     path::{Path, PathBuf},
@@ -45,7 +46,7 @@ fn a_circle_is_found_however_its_imports_are_written() {
         let files = files.into_iter().map(|(file, text)| (PathBuf::from(file), text.to_owned()));
         in_circles(imports(files)).into_keys().collect::<Vec<_>>()
     };
-    assert!(circle("use super::high; // crate::high").is_empty());
+    assert_matches!(circle("use super::high; // crate::high")[..], []);
     assert_eq!(circle("use super::super::middle::Middle;"), ["low", "middle"]);
     assert_eq!(circle("use crate::{\n    high::High,\n};"), ["high", "low", "middle"]);
 }

@@ -133,7 +133,7 @@ fn the_container_has_root_certificates_and_a_compiler_that_is_new_enough() {
         commands.any(|line| line.contains("apt-get install") && line.contains("ca-certificates"))
     );
 
-    let manifest = repository_file("server/Cargo.toml");
+    let manifest = repository_file("Cargo.toml");
     let rust_version = manifest.lines().find_map(|line| line.strip_prefix("rust-version = "));
     let image = format!("FROM rust:{}-", rust_version.unwrap().trim_matches('"'));
     assert!(build_stage.contains(&image), "the server needs `{image}…`");

@@ -246,18 +246,15 @@ async fn a_program_on_standard_input_and_output_serves_the_same() {
 /// Lists the tools and runs one, with the official client for Python.
 const SCRIPT: &str = r#"
 import asyncio, json, sys
-from mcp import ClientSession
-from mcp.client.streamable_http import streamablehttp_client
+from mcp import Client
 
 async def main():
-    async with streamablehttp_client(sys.argv[1]) as (reader, writer, _):
-        async with ClientSession(reader, writer) as session:
-            await session.initialize()
-            tools = [tool.name for tool in (await session.list_tools()).tools]
-            good = await session.call_tool("diagnose", {})
-            bad = await session.call_tool("read_operation", {"operation": "process.lost"})
-            print(json.dumps({"tools": tools, "answer": good.structuredContent,
-                              "is_error": bad.isError, "text": bad.content[0].text}))
+    async with Client(sys.argv[1]) as client:
+        tools = [tool.name for tool in (await client.list_tools()).tools]
+        good = await client.call_tool("diagnose", {})
+        bad = await client.call_tool("read_operation", {"operation": "process.lost"})
+        print(json.dumps({"tools": tools, "answer": good.structured_content,
+                          "is_error": bad.is_error, "text": bad.content[0].text}))
 
 asyncio.run(main())
 "#;

@@ -1,6 +1,8 @@
 //! Two nodes that each had the quorum alone meet. All changes are refused until an operator chooses
 //! the voters.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use crate::harness::{Cluster, SANDBOXES, counters, create_counters, until, violations};
@@ -26,7 +28,7 @@ fn two_nodes_that_each_decided_alone_are_stopped_until_somebody_says_who_decides
     assert_eq!(plan["before"], json!({ "version": 1, "voters": ["a"] }));
     assert_eq!(plan["after"], json!({ "version": 2, "voters": ["a", "b"] }));
     assert_eq!((&plan["asked"], &plan["decides_here"]), (&json!(["a", "b"]), &json!(true)));
-    assert!(!plan["effects"].as_array().unwrap().is_empty());
+    assert_matches!(plan["effects"].as_array().unwrap()[..], [_, ..]);
     assert_eq!(verdict(&cluster, "a"), "split_brain", "a plan changes nothing");
 
     let confirmed = json!({ "voters": ["a", "b"], "confirm": true, "version": 2 });

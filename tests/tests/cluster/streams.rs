@@ -25,7 +25,7 @@ fn a_stream_comes_in_order_from_wherever_it_runs() {
     for node in NODES {
         let mut events = cluster.node("a").events(&format!("/api/v1/test/ticks/{node}?{SHORT}"));
         assert_eq!(events.header("content-type"), "text/event-stream");
-        assert!(!events.header("arsenal-request-id").is_empty());
+        assert_ne!(events.header("arsenal-request-id"), "");
         for number in 0..100 {
             assert_eq!(events.one(), tick(node, number));
         }

@@ -1,6 +1,6 @@
 //! Detection times of faults: the promised limits, and the measured times.
 
-use std::{collections::BTreeMap, fmt::Write as _, time::Duration};
+use std::{assert_matches, collections::BTreeMap, fmt::Write as _, time::Duration};
 
 use crate::stage::Kind;
 
@@ -107,8 +107,8 @@ fn a_kill_that_only_silence_tells_is_late_and_one_slow_moment_is_not() {
         let after = times.iter().map(|time| Duration::from_millis(*time));
         after.map(|after| Figure { what: Detected::Kill, after }).collect()
     };
-    assert!(late(&[]).is_empty());
-    assert!(late(&kills(&[30, 4_000, 90])).is_empty());
+    assert_matches!(late(&[])[..], []);
+    assert_matches!(late(&kills(&[30, 4_000, 90]))[..], []);
     assert_eq!(
         late(&kills(&[1_800, 30, 2_250])),
         ["killed: down: 500ms promised, the median is 1.8s"]

@@ -75,7 +75,7 @@ fn crash_loop(
 ) -> Finding {
     let times = group.iter().fold(0, |sum, (_, failed)| sum + u64::from(failed.in_a_row));
     let mut found = about(FindingCode::CrashLoop, kind, last, group);
-    let example = name.map(|name| format!(", most recently `{name}`")).unwrap_or_default();
+    let example = name.map_or_default(|name| format!(", most recently `{name}`"));
     found.summary = format!("{kind} actors fail repeatedly{example}");
     found.evidence = format!(
         "{} in a row, the last {} ago, after {}: {}",

@@ -116,7 +116,7 @@ fn add_diagnosis(finding: &mut Finding, actor_type: &str, backlog: &Backlog, gro
     });
     let declaration = Declaration {
         actor_type,
-        place: diagnoses().next().map(|diagnosis| diagnosis.limits_place).unwrap_or_default(),
+        place: diagnoses().next().map_or_default(|diagnosis| diagnosis.limits_place),
     };
     let line = declaration.time("backlog", None, is_measured.then_some(waited_ms));
     let caveat = if is_measured {

@@ -92,7 +92,7 @@ impl ActorSource for AllLibraries {
     fn all(&self) -> Vec<AnyActor> {
         let listed = LISTED.iter().filter(|actor| is_alive(actor)).map(|actor| actor.clone());
         let (linked, others): (Vec<_>, Vec<_>) = listed.partition(AnyActor::is_linked);
-        let mut all = linked_registries().map(ActorSource::all).unwrap_or_default();
+        let mut all = linked_registries().map_or_default(ActorSource::all);
         // ractor's own list lacks the actors that are in their `post_stop`.
         let stopping = linked.into_iter().filter(|actor| actor.status() == ProcessStatus::Stopping);
         let mut stopping: BTreeMap<_, _> =
@@ -198,7 +198,7 @@ fn current_tick() -> u64 {
 
 /// Asks the registries of all versions, the linked version first, and concatenates the answers.
 fn ask_each_version<T>(ask: impl Fn(&dyn ActorSource) -> Vec<T>) -> Vec<T> {
-    let mut all = linked_registries().map(&ask).unwrap_or_default();
+    let mut all = linked_registries().map_or_default(&ask);
     all.extend(libraries().iter().map(Arc::as_ref).flat_map(ask));
     all
 }

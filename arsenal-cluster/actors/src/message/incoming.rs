@@ -55,7 +55,7 @@ impl Payload<'_> {
     }
 
     fn pointer(self) -> String {
-        self.tag.map(|tag| format!("/{tag}")).unwrap_or_default()
+        self.tag.map_or_default(|tag| format!("/{tag}"))
     }
 }
 

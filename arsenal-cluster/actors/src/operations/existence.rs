@@ -78,7 +78,7 @@ pub async fn nobody_named(context: &NodeContext, name: &ProcessName) -> Operatio
     let failures =
         call_list_failures(context, None, Some(name.to_string()), None, FAILURES_READ, None, false)
             .await;
-    let rows = failures.map(|found| found.data.items).unwrap_or_default();
+    let rows = failures.map_or_default(|found| found.data.items);
     let last = rows.into_iter().find(|row| row.name.as_deref() == Some(name.as_str()));
     OperationError::not_found(match last {
         Some(ProcessFailure { pid, at, error, .. }) => {

@@ -44,7 +44,7 @@ impl Backlogs {
 
     /// Returns the number of messages that waited at the last measurement, by actor type.
     pub(super) fn latest(&self) -> BTreeMap<&'static str, u64> {
-        self.last.as_ref().map(|last| last.by_type.clone()).unwrap_or_default()
+        self.last.as_ref().map_or_default(|last| last.by_type.clone())
     }
 
     /// Returns by how many messages a second the mailboxes of a type have grown, given that

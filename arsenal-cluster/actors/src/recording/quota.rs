@@ -133,7 +133,7 @@ impl ActorQuota {
     fn try_count(&self) -> Result<(), &str> {
         let incremented = |count: usize| (count < self.actors_max).then_some(count + 1);
         self.count
-            .fetch_update(Relaxed, Relaxed, incremented)
+            .try_update(Relaxed, Relaxed, incremented)
             .map_err(|_full| self.exceeded.as_str())?;
         let Some(parent) = &self.parent else { return Ok(()) };
         let counted_in_parent = parent.try_count();

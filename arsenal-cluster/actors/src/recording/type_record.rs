@@ -126,7 +126,7 @@ impl TypeRecord {
     }
 
     pub(crate) fn limits_place(&self) -> LimitsPlace {
-        self.types.get().map(|types| types.limits_place).unwrap_or_default()
+        self.types.get().map_or_default(|types| types.limits_place)
     }
 
     pub(super) fn habit(&self, detail: u16) -> Habit {

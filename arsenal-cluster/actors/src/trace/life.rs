@@ -20,8 +20,7 @@ pub(crate) fn spawned(record: &Record) {
     let actor = Actor::of(record);
     // If a traced handler spawns an actor and waits for it, the actor starts within this handler.
     let current = current();
-    let mut chosen: Vec<_> =
-        current.as_ref().map(|current| current.sessions.clone()).unwrap_or_default();
+    let mut chosen: Vec<_> = current.as_ref().map_or_default(|current| current.sessions.clone());
     for session in sessions.live().iter().filter(|session| session.covers(actor)) {
         record.set(Flag::Traced, true);
         if chosen.iter().all(|one| one.id() != session.id()) {

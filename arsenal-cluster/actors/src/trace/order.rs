@@ -115,6 +115,8 @@ fn number(span_id: Option<&str>) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::{super::samples::event, *};
 
     fn ordered(events: &[(&str, u64, u64, TraceKind, &str)]) -> Vec<String> {
@@ -151,7 +153,7 @@ mod tests {
             ("c", 1, 1, Received, "7"),
         ];
         assert_eq!(ordered(&events), ["c1", "a1", "b1", "a2"]);
-        assert!(ordered(&[]).is_empty());
+        assert_matches!(ordered(&[])[..], []);
     }
 
     #[test]

@@ -39,7 +39,7 @@ async fn a_session_ends_by_itself_and_leaves_nothing_behind() {
     porter.cast(Parcel::Pass(1)).unwrap();
     until(|| record.counts().handled == 1).await;
     assert!(!record.is(Flag::Traced) && ground.events().is_empty());
-    sleep(Duration::from_secs(11 * 60)).await;
+    sleep(Duration::from_mins(11)).await;
     assert!(ground.sessions.list().is_empty(), "the session is forgotten");
 }
 
@@ -247,6 +247,6 @@ async fn sessions_end_and_are_forgotten_though_nobody_looks() {
     ground.sessions.start(numbered(few, 2)).unwrap();
     sleep(Duration::from_secs(11)).await;
     assert_eq!(live_and_all(), (0, 2), "the session has expired");
-    sleep(Duration::from_secs(10 * 60)).await;
+    sleep(Duration::from_mins(10)).await;
     assert_eq!(live_and_all(), (0, 0));
 }

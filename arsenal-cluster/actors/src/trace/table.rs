@@ -18,7 +18,7 @@ pub(super) const LIVE_MAX: usize = 8;
 pub(super) const KEPT_MAX: usize = 16;
 
 /// Maximum time for which an ended session is kept.
-const KEPT_FOR: Duration = Duration::from_secs(10 * 60);
+const KEPT_FOR: Duration = Duration::from_mins(10);
 
 /// Maximum number of events of all sessions of a node: the events of ended sessions, and the events
 /// that running sessions may still record. At about 200 bytes each and a payload, they take less

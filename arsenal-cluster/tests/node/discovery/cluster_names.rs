@@ -61,10 +61,7 @@ fn picture(cluster: &SimulatedCluster) -> String {
     let one = |slot| {
         let runtime = cluster.world().node(slot).unwrap().runtime();
         let peers: String = runtime.peers().keys().map(|peer| peer.as_str().to_owned()).collect();
-        format!(
-            "{}:{peers}",
-            runtime.cluster_name().map(|name| name.to_string()).unwrap_or_default()
-        )
+        format!("{}:{peers}", runtime.cluster_name().map_or_default(|name| name.to_string()))
     };
     (0..cluster.world().len()).map(one).collect::<Vec<_>>().join(" ")
 }

@@ -153,8 +153,8 @@ fn an_error_keeps_its_fields_and_rules() {
 fn roles_and_modes_keep_their_numbers_over_releases() {
     let roles = [Role::Nobody, Role::Read, Role::Operate, Role::Admin];
     let modes = [Mode::Cluster, Mode::Simulated];
-    assert_eq!(postcard::to_stdvec(&roles).unwrap(), [0, 1, 2, 3]);
-    assert_eq!(postcard::to_stdvec(&modes).unwrap(), [0, 1]);
+    assert_eq!(postcard::to_vec(&roles).unwrap(), [0, 1, 2, 3]);
+    assert_eq!(postcard::to_vec(&modes).unwrap(), [0, 1]);
 }
 
 #[test]

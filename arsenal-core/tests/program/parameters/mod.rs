@@ -93,7 +93,7 @@ fn broken_rules((status, problem): (u16, Value)) -> Vec<String> {
     let describe = |violation: &Value| {
         let text = |key: &str| violation[key].as_str().unwrap_or_default();
         let place = if text("in") == "body" { text("pointer") } else { text("name") };
-        let limit = violation.get("limit").map(|limit| format!(" {limit}")).unwrap_or_default();
+        let limit = violation.get("limit").map_or_default(|limit| format!(" {limit}"));
         format!("{place} {}{limit}: {}", text("rule"), text("message"))
     };
     problem["violations"].as_array().unwrap().iter().map(describe).collect()

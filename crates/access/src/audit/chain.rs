@@ -142,7 +142,6 @@ impl Chain {
     }
 
     /// Appends a batch of entries. If that fails, the chain has none of them.
-    #[expect(single_use_lifetimes, reason = "`impl Trait` takes no anonymous lifetime")]
     pub(super) fn append<'a>(
         &mut self,
         entries: impl IntoIterator<Item = NewEntry<'a>>,

@@ -71,7 +71,7 @@ impl NamedTokens {
     /// Creates an empty table, with the history from the data directory. [`Self::reload_all`] fills it.
     pub(crate) fn new(settings: Arc<dyn Settings>, data_dir: Option<&Path>) -> Self {
         let history_file = data_dir.map(|data_dir| data_dir.join(history::FILE_NAME));
-        let history = history_file.as_deref().map(local_state::read).unwrap_or_default();
+        let history = history_file.as_deref().map_or_default(local_state::read);
         Self {
             settings,
             table: RwLock::new(TokenTable::new(history)),

@@ -66,13 +66,13 @@ impl Cache {
         Self::of(&format!(
             "{}{}",
             client.server(),
-            client.cluster().map(|cluster| format!("#{cluster}")).unwrap_or_default()
+            client.cluster().map_or_default(|cluster| format!("#{cluster}"))
         ))
     }
 
     /// Returns the cached operations, however old they are.
     pub(crate) fn known(&self) -> Vec<Operation> {
-        self.read().map(Stored::into_operations).unwrap_or_default()
+        self.read().map_or_default(Stored::into_operations)
     }
 
     /// Returns the operations of the server, or the cached operations if the server does not answer. With
@@ -80,7 +80,7 @@ impl Cache {
     pub(crate) async fn refreshed(&self, client: &Client, now: bool) -> Vec<Operation> {
         let stored = self.read();
         if !now && !self.is_near && stored.is_some() && self.is_fresh() {
-            return stored.map(Stored::into_operations).unwrap_or_default();
+            return stored.map_or_default(Stored::into_operations);
         }
         let wait_max = if now { NEEDED_WAIT_MAX } else { WAIT_MAX };
         let mut request = Request::get(DOCUMENT).timeout(wait_max);
@@ -88,7 +88,7 @@ impl Cache {
             request = request.header("If-None-Match", &stored.etag);
         }
         let Ok(Ok(answer)) = timeout(wait_max, client.bytes(&request)).await else {
-            return stored.map(Stored::into_operations).unwrap_or_default();
+            return stored.map_or_default(Stored::into_operations);
         };
         let stored = match (stored, serde_json::from_slice::<Value>(&answer.value)) {
             (Some(stored), _) if answer.about.status == 304 => {
@@ -96,7 +96,7 @@ impl Cache {
                 return stored.into_operations();
             }
             (_, Ok(document)) => Stored::new(answer.about.etag, &document::operations(document)),
-            (stored, Err(_)) => return stored.map(Stored::into_operations).unwrap_or_default(),
+            (stored, Err(_)) => return stored.map_or_default(Stored::into_operations),
         };
         self.write(&stored);
         stored.into_operations()

@@ -119,7 +119,7 @@ impl Callers {
         if audience == Audience::RunOwners && schemes.is_empty() {
             audience = Audience::Operators;
         }
-        let scopes = supplement.caller.map(|caller| caller.scopes).unwrap_or_default();
+        let scopes = supplement.caller.map_or_default(|caller| caller.scopes);
         Self {
             audience,
             schemes,

@@ -64,7 +64,7 @@ pub(super) fn details(spec: &'static OperationSpec) -> Details {
         answer: answer(spec),
         parameters: with_flags(parameters.collect(), &callers),
         callers,
-        declared_effect: supplement.effect.map(Effect::as_str).unwrap_or_default().to_owned(),
+        declared_effect: supplement.effect.map_or_default(Effect::as_str).to_owned(),
         body_formats: BodyFormats {
             json: formats.json,
             form: formats.form,

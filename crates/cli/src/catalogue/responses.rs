@@ -98,7 +98,7 @@ pub(super) fn linked(spec: &OperationSpec) -> Vec<Response> {
     let mut responses: Vec<Response> = Vec::new();
     for case in possible.unwrap_or_default() {
         let known = responses.iter().position(|response| response.status == case.status);
-        let mut response = known.map(|position| responses.remove(position)).unwrap_or_default();
+        let mut response = known.map_or_default(|position| responses.remove(position));
         response.status = case.status;
         for header in &case.headers {
             response.add_header(if header.schema.is_some() { header.name } else { SET_COOKIE });

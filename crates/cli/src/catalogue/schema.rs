@@ -29,11 +29,11 @@ pub(super) fn parameter(name: &str, schema: &Value, definitions: &Map<String, Va
     Parameter {
         name: name.to_owned(),
         is_secret: schema.get(SECRET).is_some(),
-        secret_fields: node.resolved().map(secret_fields).unwrap_or_default(),
+        secret_fields: node.resolved().map_or_default(secret_fields),
         batch_key: batch_key.unwrap_or_default(),
         description: text(schema, "description").unwrap_or_default(),
         kind: Kind::of(node),
-        length: node.resolved().map(length).unwrap_or_default(),
+        length: node.resolved().map_or_default(length),
         default: schema.get("default").filter(|default| !default.is_null()).map(plain),
         example: schema.pointer("/examples/0").map(plain),
         values: text(schema, VALUES).or(values),

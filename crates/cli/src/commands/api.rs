@@ -123,7 +123,7 @@ async fn print(mut answer: RawAnswer) -> Result<(), Failure> {
         let note = format!(
             "status {}{}",
             about.status,
-            target.map(|target| format!(", location: {target}")).unwrap_or_default()
+            target.map_or_default(|target| format!(", location: {target}"))
         );
         // Arsenal sends the id of the request with every answer. Any other redirect is that of a proxy.
         if about.request_id.is_empty() {

@@ -207,7 +207,7 @@ fn route(catalogue: &Catalogue, details: &Details, matches: &ArgMatches) -> Stri
         return template;
     }
     path_template::fill(&details.path, |_, name| {
-        value_of(name).map(|value| wholly_encoded(value)).unwrap_or_default()
+        value_of(name).map_or_default(|value| wholly_encoded(value))
     })
 }
 

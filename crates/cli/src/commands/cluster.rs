@@ -69,7 +69,7 @@ pub(crate) fn run(matches: &ArgMatches, runtime: &Runtime) -> Option<Result<(), 
 
 /// Runs a command below `new` in the current folder.
 fn run_new(command: New, matches: &ArgMatches) -> Result<(), Failure> {
-    let features = matches.subcommand().map(|(_, new)| new::features(new)).unwrap_or_default();
+    let features = matches.subcommand().map_or_default(|(_, new)| new::features(new));
     let folder = Path::new(".");
     let output = &mut io::stdout();
     let outcome = match command {

@@ -69,8 +69,7 @@ fn question(call: &Call<'_>, dry_run: &Tree) -> String {
         planned.iter().filter_map(|entry| entry.get("node")).map(cell).collect();
     let names_nodes = !call.details.is_served_alone() && !nodes.is_empty();
     let on_nodes = if names_nodes { format!(" on {}", nodes.join(", ")) } else { String::new() };
-    let in_cluster =
-        call.client.cluster().map(|name| format!(" in cluster {name}")).unwrap_or_default();
+    let in_cluster = call.client.cluster().map_or_default(|name| format!(" in cluster {name}"));
     let method = &call.details.method;
     let server = call.client.server();
     let mut path = call.request.path_and_query();

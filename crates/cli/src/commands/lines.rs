@@ -98,7 +98,7 @@ struct LocatedMistake<'a> {
 impl LocatedMistake<'_> {
     /// Returns the mistake in the form that compilers use, such as `plan.toml:4: faults.0.at: …`.
     fn row(&self, document: &Document) -> String {
-        let line = self.line.map(|line| format!(":{line}")).unwrap_or_default();
+        let line = self.line.map_or_default(|line| format!(":{line}"));
         let key = match self.pointer.strip_prefix('/') {
             Some(path) => format!("{}: ", path.replace('/', ".")),
             None => String::new(),

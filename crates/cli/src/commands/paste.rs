@@ -78,7 +78,7 @@ impl<'a> CommandWriter<'a> {
         if let Some(context) = field("context") {
             writer.server.context = Some(context.to_owned());
         }
-        let body = suggestion.get("body").map(Tree::fields).unwrap_or_default();
+        let body = suggestion.get("body").map_or_default(Tree::fields);
         Some(writer.command(field("operation")?, (field("method")?, field("path")?), body))
     }
 

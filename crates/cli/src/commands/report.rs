@@ -38,7 +38,7 @@ pub(super) fn report(
         say(format_args!("node {node} is cut off from the majority; this may be out of date"));
     }
     if let Some((shown_count, total)) = pages::cut(answer) {
-        let of_total = total.map(|total| format!(" of {total}")).unwrap_or_default();
+        let of_total = total.map_or_default(|total| format!(" of {total}"));
         let has_pages = call.details.parameter("cursor").is_some();
         let hint = if has_pages { "; `--all` shows the rest" } else { "" };
         say(format_args!("{shown_count}{of_total} shown{hint}"));
@@ -72,7 +72,7 @@ pub(super) fn shortfall(
             return Ok(());
         }
         // No field is marked, but the response is partial: a fan-out lists the nodes under `failures`.
-        unfinished = answer.get("failures").map(unanswered).unwrap_or_default();
+        unfinished = answer.get("failures").map_or_default(unanswered);
     }
 
     let is_only_unanswered = unfinished.iter().all(|field| field.kind == Shortfall::Unanswered);

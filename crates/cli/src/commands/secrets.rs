@@ -239,6 +239,8 @@ pub(super) fn has_terminal() -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use serde_json::json;
 
     use super::*;
@@ -260,8 +262,8 @@ mod tests {
         };
         let from_file = [SecretInput::parse("user.password=file", &details).unwrap()];
         assert_eq!(asked(json!({ "user": { "email": "a" } }), &[]), [["password"]]);
-        assert!(asked(json!({ "user": { "email": "a" } }), &from_file).is_empty());
-        assert!(asked(json!({ "user": { "password": "p" } }), &[]).is_empty());
-        assert!(asked(json!({}), &[]).is_empty());
+        assert_matches!(asked(json!({ "user": { "email": "a" } }), &from_file)[..], []);
+        assert_matches!(asked(json!({ "user": { "password": "p" } }), &[])[..], []);
+        assert_matches!(asked(json!({}), &[])[..], []);
     }
 }

@@ -115,7 +115,7 @@ fn verbs_in_words(members: &[&NamedOperation<'_>]) -> String {
 
 fn with_flags(command: Command, operation: &Operation, catalogue: &Catalogue) -> Command {
     let details = &*operation.details();
-    let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+    let about = command.get_about().map_or_default(ToString::to_string);
     let about = if details.is_deprecated { about + " (deprecated)" } else { about };
     let command = command.about(about.clone());
     let role = if details.access == "read" || details.callers.audience.is_open() {

@@ -77,7 +77,7 @@ impl<'a> Page<'a> {
     /// Returns the page. If `is_condensed`, the further commands of each section share a line.
     fn text(&self, is_condensed: bool) -> String {
         let name = self.whole.get_name();
-        let about = self.whole.get_about().map(ToString::to_string).unwrap_or_default();
+        let about = self.whole.get_about().map_or_default(ToString::to_string);
         let mut paragraphs =
             vec![format!("{about}\n{} {name} COMMAND [ARGUMENTS]", self.heading("Usage:"))];
         if !self.of_program.is_empty() {
@@ -121,7 +121,7 @@ impl<'a> Page<'a> {
     /// Returns the name of a command with its sentence.
     fn row_of(&self, command: &Command) -> String {
         let text_width = WIDTH.saturating_sub(self.name_width + 4);
-        let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+        let about = command.get_about().map_or_default(ToString::to_string);
         let mut lines = wrapped(&about, text_width);
         let visible = command.get_subcommands().filter(|verb| !verb.is_hide_set());
         let verbs = visible.map(Command::get_name).collect::<Vec<&str>>().join(", ");

@@ -177,7 +177,7 @@ pub(super) fn with_dependencies(
                     keys.insert(source()?).require(folder)?;
                 }
                 let keys = |folder: &str| {
-                    keys.map(|source| source.keys(folder, &package.folder)).unwrap_or_default()
+                    keys.map_or_default(|source| source.keys(folder, &package.folder))
                 };
                 let line = needed.line(&package.inherited, keys);
                 match manifest::add(&manifest, needed.table, &line) {

@@ -164,7 +164,7 @@ impl Fields<'_> {
         let missing = cell(part("missing"));
         sentences.extend(unless_empty(&missing, |nodes| format!("No answer came from {nodes}.")));
         for unknown in part("not_judged").items().unwrap_or_default() {
-            let text = |name: &str| unknown.get(name).map(cell).unwrap_or_default();
+            let text = |name: &str| unknown.get(name).map_or_default(cell);
             sentences.push(format!("{}. {}", text("summary"), text("advice")));
         }
         sentences
@@ -265,13 +265,13 @@ impl Fields<'_> {
     }
 
     fn stopped_trace(&mut self) -> Vec<String> {
-        let id = self.take("session").get("id").map(cell).unwrap_or_default();
+        let id = self.take("session").get("id").map_or_default(cell);
         vec![format!("Trace {id} has stopped. `trace show {id}` sums it up.")]
     }
 
     fn started_trace(&mut self) -> Vec<String> {
         let session = self.take("session");
-        let id = session.get("id").map(cell).unwrap_or_default();
+        let id = session.get("id").map_or_default(cell);
         vec![
             format!("Trace {id} has started."),
             format!(

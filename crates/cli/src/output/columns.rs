@@ -191,7 +191,7 @@ impl Rows<'_> {
             .find(|unit| unit.keyword() == unit_keyword)
             .unwrap_or(Unit::None);
         let format_cell =
-            |value: &Tree| value.number().map(|number| amount(number, unit)).unwrap_or_default();
+            |value: &Tree| value.number().map_or_default(|number| amount(number, unit));
         Some(self.column(&value_path, heading_of(name), format_cell))
     }
 

@@ -4,7 +4,7 @@ use super::{line::cell, tree::Tree};
 
 /// Returns the sentences for an answer; `None` if the answer is to be shown.
 pub(super) fn of(operation: &str, answer: &Tree) -> Option<Vec<String>> {
-    let text = |name: &str| answer.get(name).map(cell).unwrap_or_default();
+    let text = |name: &str| answer.get(name).map_or_default(cell);
     let sentence = match operation {
         "alert.acknowledge" => format!("The alert {} is acknowledged.", text("id")),
         "alert.test" => return Some(answer.items()?.iter().map(delivery).collect()),
@@ -23,7 +23,7 @@ pub(super) fn of(operation: &str, answer: &Tree) -> Option<Vec<String>> {
 
 /// Says what has become of the test notification for one receiver.
 fn delivery(receiver: &Tree) -> String {
-    let target = receiver.get("target").map(cell).unwrap_or_default();
+    let target = receiver.get("target").map_or_default(cell);
     match receiver.get("error").filter(|error| !error.is_empty()) {
         Some(error) => format!("Not delivered to {target}: {}", cell(error)),
         None => format!("Delivered to {target}."),

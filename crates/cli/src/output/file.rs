@@ -17,7 +17,7 @@ pub(crate) fn write_file(file: &Tree, screen: &Screen) -> Result<(), Failure> {
         return write_bytes(harmless(text.to_owned(), screen).as_bytes());
     }
     if screen.width.is_some() {
-        let name = file.get("name").map(super::cell).unwrap_or_default();
+        let name = file.get("name").map_or_default(super::cell);
         return Err(Failure::usage(format!("this file is not text; add `> {name}` to save it")));
     }
     let decoded = field("base64").and_then(|encoded| STANDARD.decode(encoded).ok());

@@ -251,10 +251,8 @@ impl OutputFlags {
         reading: &Reading<'_>,
         screen: &Screen,
     ) -> Result<String, Failure> {
-        let rows = Rows::side_by_side(
-            answers.get("data").map(Tree::fields).unwrap_or_default(),
-            &reading.schema,
-        );
+        let rows =
+            Rows::side_by_side(answers.get("data").map_or_default(Tree::fields), &reading.schema);
         match self.output {
             Format::Json | Format::Yaml | Format::Toml => self.text(answers, reading, screen),
             Format::Jsonl => Ok(rows.items.iter().map(formats::json_line).collect()),

@@ -179,7 +179,7 @@ pub(crate) fn is_empty(answer: &Tree) -> bool {
 
 /// Returns the rows of any answer that is a list or contains a list.
 pub(crate) fn listed(answer: &Tree) -> Vec<Tree> {
-    Rows::of_first_list(answer, &any()).map(|rows| rows.items).unwrap_or_default()
+    Rows::of_first_list(answer, &any()).map_or_default(|rows| rows.items)
 }
 
 /// Returns true for a list of objects that is not empty.

@@ -194,7 +194,7 @@ impl FieldName {
         Self {
             path: parent
                 .map_or_else(|| name.to_owned(), |parent| format!("{}.{name}", parent.path)),
-            label_prefix: parent.map(prefix_of).unwrap_or_default(),
+            label_prefix: parent.map_or_default(prefix_of),
             name: name.to_owned(),
             has_plain_words,
         }

@@ -27,7 +27,7 @@ fn wait_heading(wait: &Tree) -> Option<String> {
     let text = |field: &str| wait.get(field).map(cell);
     let waiter: Vec<String> = ["handler", "pid"].into_iter().filter_map(text).collect();
     let kind = text("kind")?;
-    let callee = text("callee").map(|pid| format!(" from {pid}")).unwrap_or_default();
+    let callee = text("callee").map_or_default(|pid| format!(" from {pid}"));
     Some(format!("{}: {kind}{callee}", waiter.join(" ")))
 }
 

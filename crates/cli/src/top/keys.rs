@@ -44,7 +44,7 @@ pub(super) fn press(model: &mut Model, key: KeyEvent) -> Vec<Effect> {
         }
         Dialog::Menu(offered) => {
             let chosen = digit_index(key.code).and_then(|index| offered.into_iter().nth(index));
-            chosen.map(|action| actions::rehearse(model, action)).unwrap_or_default()
+            chosen.map_or_default(|action| actions::rehearse(model, action))
         }
         Dialog::Confirm(action) if key.code == KeyCode::Char('y') => {
             actions::send(model, action, Topic::Action)

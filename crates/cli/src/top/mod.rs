@@ -86,7 +86,7 @@ pub(crate) async fn run_with_token_note(
         }
         answer => answer.map(|_| false)?,
     };
-    let node = options.node.map(|node| format!("@{node} ")).unwrap_or_default();
+    let node = options.node.map_or_default(|node| format!("@{node} "));
     let mut model = Model {
         interval: options.interval,
         page: options.page,

@@ -102,7 +102,7 @@ fn reached<T>(model: &mut Model, answer: &Answer<T>) {
 
 /// The node does not answer: the next one is asked.
 fn lost(model: &mut Model, topic: Topic, error: &Error) -> Vec<Effect> {
-    let label = model.action.take().map(|action| action.label()).unwrap_or_default();
+    let label = model.action.take().map_or_default(|action| action.label());
     if topic == Topic::Action || model.asked.contains_key(&Topic::Action) {
         let has_arrived = topic != Topic::Action || !matches!(error, Error::Unreachable { .. });
         let text = if has_arrived {

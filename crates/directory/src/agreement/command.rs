@@ -130,8 +130,7 @@ pub(super) const NOTHING: Command = Command::End { session: 0 };
 impl Command {
     /// Returns the length of the encoded command.
     pub(super) fn bytes(&self) -> usize {
-        let size = postcard::serialize_with_flavor(self, postcard::ser_flavors::Size::default());
-        size.expect("no type here has an unknown length")
+        postcard::serialized_size(self).expect("no type here has an unknown length")
     }
 
     /// Returns the kind of the record that the command writes or removes.

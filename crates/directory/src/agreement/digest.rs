@@ -1,6 +1,6 @@
 //! Digests of the agreed state, by which nodes find out whether their copies are equal. Pure.
 
-use std::collections::VecDeque;
+use std::{collections::VecDeque, convert::Infallible};
 
 use arsenal_core::fnv::Fnv;
 use postcard::ser_flavors::Flavor;
@@ -51,17 +51,19 @@ struct Hashing(Fnv);
 
 impl Flavor for Hashing {
     type Output = u64;
+    type PushError = Infallible;
+    type FinalizeError = Infallible;
 
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
+    fn try_push(&mut self, byte: u8) -> Result<(), Infallible> {
         self.try_extend(&[byte])
     }
 
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
+    fn try_extend(&mut self, bytes: &[u8]) -> Result<(), Infallible> {
         self.0 = self.0.with(bytes);
         Ok(())
     }
 
-    fn finalize(self) -> postcard::Result<u64> {
+    fn finalize(self) -> Result<u64, Infallible> {
         Ok(self.0.get())
     }
 }

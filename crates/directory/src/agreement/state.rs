@@ -360,7 +360,7 @@ mod tests {
         enter(&mut agreed, 1, "a");
         let (scope, name) = clock();
         agreed.apply(2, &Command::Claim { scope, name, session: 1 });
-        let bytes = postcard::to_stdvec(&agreed).unwrap();
+        let bytes = postcard::to_vec(&agreed).unwrap();
         let copy: Agreed = postcard::from_bytes(&bytes).unwrap();
         assert_eq!(copy.indexed(), agreed);
     }

@@ -1,5 +1,7 @@
 //! Tests of the names of several nodes, without a network: the test carries the messages.
 
+use std::assert_matches;
+
 use rand::{RngExt as _, SeedableRng as _, rngs::SmallRng};
 
 use super::*;
@@ -134,7 +136,7 @@ fn names_of_a_silent_node_are_hidden_and_settled_when_it_is_back() {
     let a = peer(0, 1).name;
     nodes.names[1].see(|_| Some(false));
     let clock = "clock".parse().unwrap();
-    assert!(nodes.names[1].find(&Scope::default(), &clock).is_empty());
+    assert_matches!(nodes.names[1].find(&Scope::default(), &clock)[..], []);
     assert_eq!(nodes.names[1].hidden_holder(&Scope::default(), &clock), Some(a));
     nodes.register(1, "clock", 2).unwrap();
     nodes.names[1].see(|_| Some(true));

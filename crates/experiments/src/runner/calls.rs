@@ -164,6 +164,8 @@ impl Runner {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use arsenal_core::lean::from_json;
     use serde_json::{Value, json};
 
@@ -202,7 +204,7 @@ mod tests {
         let mut runner = runner_with_loads(&[json!({ "a": 0 }), heaviest]);
 
         assert_eq!(sent_at(&mut runner, 99).len(), 11);
-        assert!(sent_at(&mut runner, 199).is_empty());
+        assert_matches!(sent_at(&mut runner, 199)[..], []);
     }
 
     #[test]

@@ -21,7 +21,7 @@ use crate::{
 const RECOVERY_PERIOD: Duration = Duration::from_secs(15);
 
 /// The time after a run in which its faults may still show in lagging findings, which describe the last minutes.
-const LAGGING_PERIOD: Duration = Duration::from_secs(6 * 60);
+const LAGGING_PERIOD: Duration = Duration::from_mins(6);
 
 /// The key of the [`RecentRun`] in the evidence.
 const EVIDENCE_KEY: &str = "experiment";

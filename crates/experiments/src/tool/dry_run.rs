@@ -143,7 +143,7 @@ impl PreparedRun {
             if matching_actors(&self.surveys, fault, node) > 0 {
                 continue;
             }
-            let place = node.map(|node| format!(" on node {node}")).unwrap_or_default();
+            let place = node.map_or_default(|node| format!(" on node {node}"));
             let note = format!(
                 "No instrumented actor{place} matches `{pattern}`. The run is inconclusive unless one starts before its fault."
             );

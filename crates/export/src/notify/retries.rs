@@ -14,7 +14,7 @@ use super::{
 const RETRY_MIN: Duration = Duration::from_secs(2);
 
 /// The longest delay for a webhook. For Alertmanager, the longest delay is [`REPEAT_EVERY`].
-const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
+const RETRY_MAX: Duration = Duration::from_mins(5);
 
 /// The last failure of a target, and the delay until the next request.
 pub(super) struct Failing {

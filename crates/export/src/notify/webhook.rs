@@ -88,7 +88,7 @@ pub(super) fn body(alert: &Alert, labels: &Labels, dashboard: &str) -> String {
 pub(super) fn addressed(event: Value, text: &str, labels: &Labels) -> String {
     let Value::Object(mut body) = event else { return event.to_string() };
     let name = labels.get(CLUSTER).or_else(|| labels.get(PROGRAM));
-    let sender = name.map(|name| format!("[{name}] ")).unwrap_or_default();
+    let sender = name.map_or_default(|name| format!("[{name}] "));
     // Names that users chose must not become links or mentions: these are the three escapes of Slack.
     let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     body.insert(String::from("text"), json!(sender + &text));
@@ -112,6 +112,8 @@ fn text(alert: &Alert) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::notify::{labels::common, samples::alert};
 
@@ -146,6 +148,6 @@ mod tests {
         assert_eq!(delivered.due(&alerts), [&alerts[1], &alerts[0]]);
         // The webhook refuses the first request, and takes the second one.
         delivered.insert(&alerts[0]);
-        assert!(delivered.due(&alerts).is_empty());
+        assert_matches!(delivered.due(&alerts)[..], []);
     }
 }

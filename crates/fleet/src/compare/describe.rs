@@ -248,7 +248,7 @@ impl Describer<'_> {
         let Some(mut answer) = self.read(BuiltInRead::COMPARED_SETTINGS, json!({})).await? else {
             return Ok(None);
         };
-        let settings = answer.get_mut("settings").map(Value::take).unwrap_or_default();
+        let settings = answer.get_mut("settings").map_or_default(Value::take);
         match serde_json::from_value(settings) {
             Ok(settings) => Ok(Some(settings)),
             Err(_) => Err(OperationError::conflict("the answer has no settings")),

@@ -17,9 +17,9 @@ use self::{ring::Ring, summary::Collecting};
 use crate::{series::Values, timings::Timings};
 
 /// The resolutions: the step between two points in seconds, and the time for which they are kept.
-const SAMPLES: (u32, Duration) = (1, Duration::from_secs(15 * 60));
-const TENS: (u32, Duration) = (10, Duration::from_secs(6 * 3_600));
-const MINUTES: (u32, Duration) = (60, Duration::from_secs(7 * 24 * 3_600));
+const SAMPLES: (u32, Duration) = (1, Duration::from_mins(15));
+const TENS: (u32, Duration) = (10, Duration::from_hours(6));
+const MINUTES: (u32, Duration) = (60, Duration::from_hours(7 * 24));
 
 /// The measurements of a node at one moment.
 #[derive(Clone, Copy, Debug, Default)]

@@ -43,7 +43,7 @@ const RELATIVE_RISE_MIN: f64 = 0.1;
 const CONFIRMATIONS: u32 = 4;
 
 /// The time for which a number must have stayed at a level for that level to count as normal, such as yesterday's peak.
-const NORMAL_AFTER: Duration = Duration::from_secs(10 * 60);
+const NORMAL_AFTER: Duration = Duration::from_mins(10);
 
 /// The multiple of such a level from which growth counts again.
 const ABOVE_PEAK_MIN: f64 = 1.25;

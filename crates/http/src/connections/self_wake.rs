@@ -64,7 +64,7 @@ impl Wake for Relay {
 
     fn wake_by_ref(self: &Arc<Self>) {
         let note = |state| (state != FORWARDING).then_some(WOKEN_WHILE_POLLING);
-        if self.state.fetch_update(Ordering::AcqRel, Ordering::Acquire, note).is_err() {
+        if self.state.try_update(Ordering::AcqRel, Ordering::Acquire, note).is_err() {
             self.task.wake_by_ref();
         }
     }

@@ -6,7 +6,7 @@ use http::HeaderValue;
 use tower_http::cors::{AllowHeaders, AllowMethods, CorsLayer, ExposeHeaders};
 
 /// Time for which browsers may cache a preflight response. Some browsers allow no longer time.
-const PREFLIGHT_MAX_AGE: Duration = Duration::from_secs(2 * 3_600);
+const PREFLIGHT_MAX_AGE: Duration = Duration::from_hours(2);
 
 /// Returns a layer that answers the preflight requests of pages of these origins, and lets those pages read every
 /// response.

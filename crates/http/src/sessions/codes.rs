@@ -12,7 +12,7 @@ use arsenal_core::locks::IgnorePoison as _;
 const CODES_MAX: usize = 16;
 
 /// Time for which an unused code is valid.
-const CODE_LIFETIME: Duration = Duration::from_secs(15 * 60);
+const CODE_LIFETIME: Duration = Duration::from_mins(15);
 
 /// The unused codes of one node, the oldest first.
 #[derive(Debug, Default)]

@@ -54,7 +54,7 @@ use self::{
 };
 
 /// Maximum duration of a session: longer than a working day.
-pub const SESSION_LIFETIME: Duration = Duration::from_secs(12 * 3_600);
+pub const SESSION_LIFETIME: Duration = Duration::from_hours(12);
 
 /// The prefix that turns the value of a session into a bearer token, for the command line.
 const SESSION_TOKEN_PREFIX: &str = "ars_session_";

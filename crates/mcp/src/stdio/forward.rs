@@ -27,7 +27,7 @@ use super::{StdioServer, message::error};
 use crate::{PATH, tools::text_of};
 
 /// Maximum time to wait for an answer. Operations have shorter limits, unless their node hangs.
-const ANSWER_MAX: Duration = Duration::from_secs(5 * 60);
+const ANSWER_MAX: Duration = Duration::from_mins(5);
 
 /// Headers of the protocol. A node may refuse requests of new versions without them.
 const VERSION: &str = "mcp-protocol-version";

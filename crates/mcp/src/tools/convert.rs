@@ -313,7 +313,7 @@ mod tests {
         let lists = json!({ "type": "array", "items": { "$ref": "#/properties/x" } });
         let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
         for json in [&*deep, "[1e999]", r#"[{"\ud800":1}]"#] {
-            assert!(converted_text(&lists, json) == Ok(format!(r#"{{"x":{json}}}"#)));
+            assert_eq!(converted_text(&lists, json), Ok(format!(r#"{{"x":{json}}}"#)));
         }
     }
 

@@ -159,7 +159,7 @@ fn how_to_continue(toolbox: Toolbox<'_>, id: &str, mode: Option<&str>) -> String
     let tool = if toolbox.has_general() { format!("`{READ}` for ") } else { String::new() };
     // Outsiders cannot choose the cluster.
     let mode = mode.filter(|_| !toolbox.catalogue.is_for_outsiders);
-    let mode = mode.map(|mode| format!(" in the mode `{mode}`")).unwrap_or_default();
+    let mode = mode.map_or_default(|mode| format!(" in the mode `{mode}`"));
     let arguments = json!({ "id": id, "wait_ms": 30_000 });
     format!(
         "not finished: do not start the operation again. Call {tool}`{}` with {arguments}{mode} until \

@@ -95,7 +95,7 @@ impl SeedFile {
                 }
                 Err(error) => {
                     let before = self.hosts.remove(&(name.clone(), port));
-                    let addresses = before.map(|found| found.addresses).unwrap_or_default();
+                    let addresses = before.map_or_default(|found| found.addresses);
                     Found { at, addresses, trouble: Some(error.to_string()) }
                 }
             };

@@ -1,5 +1,7 @@
 //! Tests of the path events that a node receives while a link is cut.
 
+use std::assert_matches;
+
 use super::*;
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -77,11 +79,11 @@ fn whom_the_node_has_given_up_is_not_dialled_and_is_said_to_be_cut_off() {
 fn a_cut_ends_with_its_time_and_a_later_one_takes_its_place() {
     let now = Instant::now();
     let (mut cuts, b, _) = cut_off(now);
-    assert!(cuts.over(now + 9 * SECOND).is_empty());
+    assert_matches!(cuts.over(now + 9 * SECOND)[..], []);
     cuts.plan(cut(&b, now + 5 * SECOND), None);
     assert!(cuts.is_cut(&b.id), "it goes on");
     assert_eq!(cuts.all()[0].begins_at, now);
-    assert!(cuts.over(now + 14 * SECOND).is_empty());
+    assert_matches!(cuts.over(now + 14 * SECOND)[..], []);
     assert_eq!(cuts.over(now + 15 * SECOND), std::slice::from_ref(&b.id.name));
     cuts.heal(&b.id.name, now);
     assert_eq!(cuts.take_changes().len(), 1);

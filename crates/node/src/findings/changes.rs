@@ -7,7 +7,7 @@ use arsenal_core::lean::SharedSort as _;
 use super::{Finding, RecentChange, program_start::ProgramStart, report::Facts, time::age};
 
 /// The time before a problem in which changes are listed.
-const BEFORE: Duration = Duration::from_secs(10 * 60);
+const BEFORE: Duration = Duration::from_mins(10);
 
 /// The time by which a change may seem to follow its effect: a request is noted when it has ended, and clocks differ.
 const TOLERANCE: Duration = Duration::from_secs(2);

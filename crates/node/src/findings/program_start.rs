@@ -68,8 +68,7 @@ impl ProgramStart {
             at: monitor.node.clock().now(),
             changed_settings: previous
                 .as_ref()
-                .map(|previous| differences(&previous.settings, &current.settings))
-                .unwrap_or_default(),
+                .map_or_default(|previous| differences(&previous.settings, &current.settings)),
             previous_program: previous
                 .map(|previous| previous.program)
                 .filter(|program| *program != current.program),
@@ -85,8 +84,7 @@ impl ProgramStart {
         let instead = self
             .previous_program
             .as_ref()
-            .map(|previous| format!(" instead of {previous}"))
-            .unwrap_or_default();
+            .map_or_default(|previous| format!(" instead of {previous}"));
         let mut parts = vec![format!("{node} started as {}{instead}", self.program)];
         parts.extend_from_slice(&self.changed_settings);
         parts.join("; ")

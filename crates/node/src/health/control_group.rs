@@ -1,8 +1,8 @@
 //! The memory of the control group of this process (Linux).
 //!
-//! The last version of sysinfo for Rust 1.88 reads only the root group. That is the group of the
-//! process only in a container, whereas `MemoryMax=` of systemd limits a group further down the
-//! tree.
+//! sysinfo pairs the lowest limit of all ancestors with the usage of the process's own group. If
+//! the limit is that of a pod or a slice, other groups count against it too, so this module reads
+//! the usage of the group that has the limit.
 
 use std::{
     fs,

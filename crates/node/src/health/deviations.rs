@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 /// The time after which a changed value counts as the usual value.
-const USUAL_AFTER: Duration = Duration::from_secs(15 * 60);
+const USUAL_AFTER: Duration = Duration::from_mins(15);
 
 /// Number of usual values in a row after which a deviation is over.
 const USUAL_MIN: u8 = 2;

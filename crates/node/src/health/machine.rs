@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use arsenal_health::series::{Values, open::Series};
-use sysinfo::{IS_SUPPORTED_SYSTEM, MemoryRefreshKind, Networks, Process, System};
+use sysinfo::{MemoryRefreshKind, Networks, Process, System};
 use tokio::time::Instant;
 
 use super::{control_group::GroupMemory, open_files, open_files_limit, own_process};
@@ -22,8 +22,8 @@ pub(super) struct Machine {
 
 impl Machine {
     pub(super) fn new(folder: Option<PathBuf>) -> Self {
-        let networks = IS_SUPPORTED_SYSTEM.then(Networks::new_with_refreshed_list);
-        Self { system: IS_SUPPORTED_SYSTEM.then(System::new), networks, folder, read_at: None }
+        let networks = Networks::new_with_refreshed_list().ok();
+        Self { system: System::new().ok(), networks, folder, read_at: None }
     }
 
     /// Reads all values. This may block: the disk may be one that a network has lost.
@@ -36,7 +36,7 @@ impl Machine {
         if let Some(system) = &mut self.system {
             read_process(system, had_read, values);
             values.write(Series::MemoryPercent, memory_percent(system));
-            values.write(Series::Load, Some(System::load_average().one));
+            values.write(Series::Load, System::load_average().ok().map(|load| load.one));
         }
         if let Some(networks) = &mut self.networks {
             networks.refresh(true);

@@ -17,7 +17,7 @@ pub struct MemoryLimits {
 impl MemoryLimits {
     /// Reads the limits; `None` if the operating system is not supported.
     pub fn read() -> Option<Self> {
-        let mut system = System::new();
+        let mut system = System::new().ok()?;
         system.refresh_memory_specifics(MemoryRefreshKind::nothing().with_ram());
         let machine = system.total_memory();
         let group_limit = GroupMemory::read(machine).map(|group| group.limit);

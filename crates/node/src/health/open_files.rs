@@ -55,8 +55,7 @@ pub(super) fn describe() -> Option<String> {
     let peer = most_frequent(peers_of(&targets))
         .filter(|(_, connections)| connections * 2 > targets.len());
     let peer = peer
-        .map(|(address, connections)| format!(", {connections} of them to {address}"))
-        .unwrap_or_default();
+        .map_or_default(|(address, connections)| format!(", {connections} of them to {address}"));
     Some(format!("{count} of the last {} are {kind}{peer}", targets.len()))
 }
 

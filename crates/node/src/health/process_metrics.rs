@@ -10,7 +10,9 @@ use super::{open_files_limit, own_process};
 
 /// Writes the metrics that are known on this operating system.
 pub(super) fn write(text: &mut Exposition, runtime: Option<&Handle>) {
-    if let Some(process) = own_process(&mut System::new()) {
+    if let Ok(mut system) = System::new()
+        && let Some(process) = own_process(&mut system)
+    {
         write_process(text, process);
     }
     if let Some(runtime) = runtime {

@@ -79,8 +79,8 @@ impl Resource {
     /// Returns how long before its end a resource is reported because of its trend. Disks are enlarged by people.
     const fn horizon(self) -> Duration {
         match self {
-            Self::Memory | Self::OpenFiles => Duration::from_secs(30 * 60),
-            Self::Disk => Duration::from_secs(24 * 3_600),
+            Self::Memory | Self::OpenFiles => Duration::from_mins(30),
+            Self::Disk => Duration::from_hours(24),
         }
     }
 }

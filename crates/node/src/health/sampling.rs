@@ -144,7 +144,7 @@ impl Counters {
                 counters.operations.add(nanos.saturating_sub(1), *count);
             }
         }
-        counters.busy = runtime.map(mean_busy_time).unwrap_or_default();
+        counters.busy = runtime.map_or_default(mean_busy_time);
         counters
     }
 }

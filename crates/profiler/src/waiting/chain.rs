@@ -32,7 +32,7 @@ pub(crate) fn chain_of_waits(
         let main_wait = handler.main_wait()?;
         // The sentence around the summary has the first handler as its subject, so only the callees are named.
         if position > 0 {
-            let pid = main_wait.pid.as_ref().map(ProcessId::to_string).unwrap_or_default();
+            let pid = main_wait.pid.as_ref().map_or_default(ProcessId::to_string);
             let _written = write!(stack.summary, " → {} {pid} ", main_wait.handler);
         }
         stack.summary += &describe_wait(main_wait);

@@ -18,7 +18,7 @@ const CUT_AFTER: Duration = Duration::from_millis(300);
 
 /// Returns the faults on the links of this node. Also reports if the node allows faults.
 pub fn faults_of(node: &ClusterNode) -> NodeFaults {
-    let links = node.faulty.as_ref().map(|network| network.links()).unwrap_or_default();
+    let links = node.faulty.as_ref().map_or_default(|network| network.links());
     let faults = links.iter().map(|link| fault(node, link)).collect();
     NodeFaults { is_allowed: node.faulty.is_some(), faults }
 }

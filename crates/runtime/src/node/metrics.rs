@@ -46,7 +46,7 @@ impl ClusterNode {
         let mut family = text.family("arsenal_cluster_voters", Kind::Gauge, help);
         family.sample(&[("state", "expected")], quorum.expected.len());
         family.sample(&[("state", "live")], quorum.live.len());
-        let peers = self.endpoint().map(|endpoint| endpoint.peers()).unwrap_or_default();
+        let peers = self.endpoint().map_or_default(|endpoint| endpoint.peers());
         let help = "Nodes that this node has a connection to.";
         text.family("arsenal_cluster_connections", Kind::Gauge, help).sample(&[], peers.len());
         self.write_paths(text, &peers);

@@ -94,7 +94,7 @@ struct RefreshLoop {
 impl RefreshLoop {
     async fn run(mut self, gossip_restarts: &AtomicU32) {
         let mut wanted = None;
-        for beat in 0_u64.. {
+        for beat in 0_u64..=u64::MAX {
             self.runtime.beat_faults();
             self.runtime.activity.beat(&self.runtime.processes, Instant::now());
             self.runtime.judge();
@@ -192,7 +192,7 @@ impl ClusterNode {
         if let Some(time) = sampler.as_ref().and_then(|_| machine_time()) {
             self.clock.compare(time);
         }
-        self.measurements.set_resources(sampler.map(Sampler::sample).unwrap_or_default());
+        self.measurements.set_resources(sampler.map_or_default(Sampler::sample));
         self.count();
     }
 

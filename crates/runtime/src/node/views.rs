@@ -75,7 +75,7 @@ impl ClusterNode {
     /// failed.
     pub fn connections(&self) -> Connections {
         let endpoint = self.endpoint();
-        let peers = endpoint.as_ref().map(|endpoint| endpoint.peers()).unwrap_or_default();
+        let peers = endpoint.as_ref().map_or_default(|endpoint| endpoint.peers());
         let attempts = self.network.attempts();
         let others = self.others();
         let clock = self.clock;
@@ -104,7 +104,7 @@ impl ClusterNode {
 
     /// Returns the round-trip time of each path in ms, as measured by the last answered ping.
     pub fn round_trips(&self) -> BTreeMap<NodeName, f64> {
-        let peers = self.endpoint().map(|endpoint| endpoint.peers()).unwrap_or_default();
+        let peers = self.endpoint().map_or_default(|endpoint| endpoint.peers());
         let measured = peers.into_iter().filter_map(|peer| Some((peer.peer.id.name, peer.rtt?)));
         measured.map(|(node, time)| (node, time.as_secs_f64() * 1_000.0)).collect_inserting()
     }

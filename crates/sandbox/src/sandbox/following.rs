@@ -369,7 +369,7 @@ impl Following {
 /// Returns the request for the share that a record describes.
 pub(super) fn request(sandbox: &Sandbox, own: &Share, revision: Revision) -> ShareRequest {
     let plan = plan_of(sandbox);
-    let children = plan.get(&own.node).map(|plan| children_of(sandbox, plan)).unwrap_or_default();
+    let children = plan.get(&own.node).map_or_default(|plan| children_of(sandbox, plan));
     let moves_here = |assigned: &&Assigned| assigned.from.as_ref() == Some(&own.node);
     let others = plan.iter().filter(|(node, _)| **node != own.node).flat_map(|(_, plan)| plan);
     let leaving: Vec<Assigned> = others.filter(moves_here).cloned().collect();
@@ -439,8 +439,8 @@ impl Sandboxes {
                 is_lost: is_gone && state.since.elapsed() >= LOST_AFTER,
                 takes_more: state.status == NodeStatus::Up
                     && facts.is_some_and(|facts| facts.node.follows_sandboxes && !facts.is_leaving),
-                labels: facts.map(|facts| facts.node.placement_labels()).unwrap_or_default(),
-                processes: facts.map(|facts| count(facts.processes.total)).unwrap_or_default(),
+                labels: facts.map_or_default(|facts| facts.node.placement_labels()),
+                processes: facts.map_or_default(|facts| count(facts.processes.total)),
             }
         };
         let members = self.node.members();

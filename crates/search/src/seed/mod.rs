@@ -115,7 +115,7 @@ impl SeedJob {
 
     /// Returns the listed and the random faults of this seed.
     pub(crate) fn planned_faults(&self) -> Vec<ExperimentFault> {
-        self.plan().map(|plan| plan.faults).unwrap_or_default()
+        self.plan().map_or_default(|plan| plan.faults)
     }
 
     /// Returns a runner at the start of this seed.

@@ -131,7 +131,7 @@ impl Table {
         let mut text = String::new();
         let offered = self.settings().filter(|setting| setting.owner != Owner::ProgramSecret);
         for Setting { key, value_name, help, .. } in offered {
-            let placeholder = value_name.map(|name| format!(" <{name}>")).unwrap_or_default();
+            let placeholder = value_name.map_or_default(|name| format!(" <{name}>"));
             write!(text, "\n  --{key}{placeholder}").expect("a string takes all text");
             // Beginning at the full width puts the first word on a new line.
             let mut column = HELP_WIDTH;

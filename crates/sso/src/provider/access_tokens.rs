@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// Maximum time for which a stream stays open with one access token, however late the token expires.
-const STREAM_DURATION_MAX: Duration = Duration::from_secs(86_400);
+const STREAM_DURATION_MAX: Duration = Duration::from_hours(24);
 
 /// The caller who has presented a valid access token.
 #[derive(Debug)]

@@ -26,7 +26,7 @@ use crate::{
 /// Maximum age of an ID token that `login` exchanges for a session. Providers make ID tokens valid for up to a day.
 ///
 /// Microsoft Entra backdates every token by five minutes. The other ten minutes are for clocks that differ.
-const ID_TOKEN_AGE_MAX: Duration = Duration::from_secs(15 * 60);
+const ID_TOKEN_AGE_MAX: Duration = Duration::from_mins(15);
 
 /// The hint for a token of the device flow that is refused although the person could sign in with a browser.
 const BROWSER_HINT: &str = "`login --no-device-flow` signs in through this server instead";

@@ -6,10 +6,7 @@
 
 use std::{iter, ops::Range};
 
-use framehop::{
-    CacheNative, FrameAddress, MayAllocateDuringUnwind, UnwindRegsNative, Unwinder as _,
-    UnwinderNative,
-};
+use framehop::{CacheNative, FrameAddress, UnwindRegsNative, UnwinderNative};
 
 use super::{
     memory,
@@ -32,9 +29,9 @@ const UNKNOWN_FRAME_POINTER: u64 = 1;
 /// An unwinder for the code of the modules that were loaded when it was created.
 pub(super) struct Unwinder {
     /// The unwind tables of those modules.
-    tables: UnwinderNative<SectionBytes, MayAllocateDuringUnwind>,
+    tables: UnwinderNative<SectionBytes>,
     /// The rules that were looked up in the tables lately.
-    cache: CacheNative<MayAllocateDuringUnwind>,
+    cache: CacheNative,
     /// The addresses of all code of those modules.
     code_ranges: Vec<Range<u64>>,
 }
@@ -134,7 +131,7 @@ impl Unwinder {
             let step =
                 self.tables.unwind_frame(frame, &mut registers, &mut self.cache, &mut read_stack);
             match step {
-                Ok(return_address) => frame = FrameAddress::from_return_address(return_address?)?,
+                Ok(caller) => frame = caller?,
                 Err(_) => return stack_pointer.checked_add(frame_bytes_at(frame.address())?),
             }
         }

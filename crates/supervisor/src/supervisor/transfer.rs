@@ -127,7 +127,7 @@ impl Run {
             Some(from) => StartReason::TakenOver { from: Some(from) },
             None => StartReason::Fresh,
         };
-        let (stamp, state) = moves.map(|moves| (moves.stamp, moves.state)).unwrap_or_default();
+        let (stamp, state) = moves.map_or_default(|moves| (moves.stamp, moves.state));
         let moved_state = state.and_then(|state| RawValue::from_string(state).ok());
         let start = ChildStart { reason, epoch: None, moved_state };
         let mut own = OwnChild::new(child, 0, start, known_at);

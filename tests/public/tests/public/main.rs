@@ -1,11 +1,6 @@
 //! A program for the public, as a real process.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    clippy::disallowed_methods,
-    reason = "a test fails if something is missing, and waits in real time"
-)]
+#![expect(clippy::disallowed_methods, reason = "a test waits in real time")]
 
 mod agents;
 mod answers;

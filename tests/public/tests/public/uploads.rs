@@ -1,7 +1,7 @@
 //! Files that clients send, and what is left of them.
 
 use std::{
-    fs,
+    assert_matches, fs,
     io::{BufRead as _, BufReader, Write as _},
     net::TcpStream,
     path::PathBuf,
@@ -123,7 +123,7 @@ fn a_refused_form_gets_all_violations_and_leaves_nothing_behind() {
     let anonymous = gallery.request("POST /pictures").body(MULTIPART, multipart(&[picture]));
     assert_eq!(anonymous.send().status, 401);
     assert_nothing_is_left(&gallery);
-    assert!(gallery.files_in("pictures").is_empty());
+    assert_matches!(gallery.files_in("pictures")[..], []);
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn an_upload_that_grows_too_large_leaves_nothing_behind() {
     let status_line = BufReader::new(connection).lines().next().unwrap().unwrap();
     assert_eq!(status_line, "HTTP/1.1 413 Payload Too Large");
     assert_nothing_is_left(&gallery);
-    assert!(gallery.files_in("pictures").is_empty());
+    assert_matches!(gallery.files_in("pictures")[..], []);
 }
 
 #[test]
@@ -154,7 +154,7 @@ fn a_part_of_a_file_is_not_taken_for_the_whole() {
     let request =
         gallery.request("PUT /originals/a.tiff").by("ada").header("content-range", "bytes 3-5/6");
     assert_eq!(request.body("image/tiff", "end").send().expect(400)["code"], "malformed");
-    assert!(gallery.files_in("pictures").is_empty());
+    assert_matches!(gallery.files_in("pictures")[..], []);
 }
 
 #[test]

@@ -86,7 +86,6 @@ async fn operator(context: NodeContext) -> String {
     context.principal().name().to_owned()
 }
 
-#[expect(clippy::panic, reason = "the program must survive it")]
 async fn fall() -> String {
     panic!("the roof fell")
 }

@@ -39,7 +39,6 @@ pub(crate) async fn note_stop(task: Task) -> Result<(), Box<dyn Error + Send + S
     Ok(journal.note(&format!("{} has stopped", task.name()))?)
 }
 
-#[expect(clippy::panic, reason = "the program must survive it")]
 pub(crate) async fn fail_twice(task: Task) -> Result<(), Box<dyn Error + Send + Sync>> {
     let journal = task.state::<Journal>()?;
     journal.note("flaky starts")?;

@@ -1,10 +1,6 @@
 //! The routes, layers, settings and tasks of a program without a cluster, as a real process.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::disallowed_methods,
-    reason = "a test fails if something is missing, and waits in real time"
-)]
+#![expect(clippy::disallowed_methods, reason = "a test waits in real time")]
 
 mod kiosk;
 mod routes;

@@ -37,7 +37,7 @@ impl Answer {
     pub(crate) fn ok(&self, status: u16) -> Value {
         assert_eq!(self.status, status, "{}", self.text());
         assert_eq!(self.header("content-type"), "application/json");
-        assert!(!self.header("arsenal-request-id").is_empty());
+        assert_ne!(self.header("arsenal-request-id"), "");
         self.json()
     }
 

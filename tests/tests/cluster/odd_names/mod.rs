@@ -121,7 +121,7 @@ fn a_name_is_refused_or_is_read_and_removed_by_its_address() {
 /// Creates all names of a place, so that each has its neighbours, and then removes one after the other.
 fn visit(node: &Client, place: &Place, names: &BTreeSet<String>) {
     let inputs = place.inputs;
-    let before = place.list.map(|list| list(node)).unwrap_or_default();
+    let before = place.list.map_or_default(|list| list(node));
     let mut created = Vec::new();
     for name in names {
         let answer = (place.create)(node, name);

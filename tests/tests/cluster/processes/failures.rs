@@ -1,5 +1,7 @@
 //! Recent failures on all nodes.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use super::surface::on_both;
@@ -41,7 +43,7 @@ fn failures_of_all_nodes_are_listed_with_what_was_said() {
         assert_eq!((&erred["type"], &erred["handled"]), (&json!("Fragile"), &json!(1)));
         assert!(erred["supervisor"].as_str().unwrap().starts_with("c."), "{erred}");
         assert_eq!(errs, format!("/processes/{}", erred["pid"].as_str().unwrap()));
-        assert!(a.rows("/cluster/failures?type=Counter").is_empty());
+        assert_matches!(a.rows("/cluster/failures?type=Counter")[..], []);
         assert_eq!(a.rows("/cluster/failures?name=pan*").len(), 1);
         a.get("/cluster/failures?cursor=bm9uc2Vuc2U").problem(422, "invalid_input");
 

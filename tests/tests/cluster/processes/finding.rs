@@ -1,5 +1,7 @@
 //! A single query finds each kind of problem, and the first row states the reason.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use super::surface::on_both;
@@ -97,8 +99,8 @@ fn what_is_started_again_and_again_is_on_top() {
         let ailing = a.list("health=warning");
         assert_eq!(ailing.len(), 2, "the supervisor and its restarted child: {ailing:?}");
         assert!(ailing.iter().all(|row| row["health"]["status"] == "warning"));
-        assert!(a.list("health=critical").is_empty());
-        assert!(a.list("health=ok&name=loops").is_empty());
+        assert_matches!(a.list("health=critical")[..], []);
+        assert_matches!(a.list("health=ok&name=loops")[..], []);
         assert_eq!((&above["name"], &above["children_failed"]), (&json!("loops"), &json!(4)));
         a.delete("/processes/loops?mode=kill").ok(200);
     });

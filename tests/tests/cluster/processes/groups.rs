@@ -1,5 +1,7 @@
 //! Process groups of ractor, with their members on each node.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use super::surface::{Surface, on_both};
@@ -27,7 +29,7 @@ fn groups_are_listed_with_the_members_of_each_node() {
         assert_eq!(crowd, [expected("b", &[on_b]), expected("c", &on_c)]);
         assert_eq!(a.one_by_one("/groups?name=crowd"), crowd);
         assert_eq!(a.rows("/groups?node=c"), crowd[1..]);
-        assert!(a.rows("/groups?scope=other").is_empty());
+        assert_matches!(a.rows("/groups?scope=other")[..], []);
 
         // Simulated nodes need no groups to find each other.
         let internal = a.rows("/groups?scope=arsenal&include_internal=true");

@@ -174,7 +174,7 @@ fn enter(namespace: &str) -> Result<(), String> {
 /// Removes the namespaces of tests that were killed.
 fn remove_leftovers() {
     let listed = Command::new("ip").args(["netns", "list"]).output();
-    let listed = listed.map(|output| output.stdout).unwrap_or_default();
+    let listed = listed.map_or_default(|output| output.stdout);
     for line in String::from_utf8_lossy(&listed).lines() {
         let name = line.split(' ').next().unwrap_or_default();
         let made_by = name.strip_prefix(PREFIX).and_then(|rest| rest.split('-').nth(1));

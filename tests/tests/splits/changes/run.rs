@@ -67,7 +67,7 @@ pub(super) fn run(plot: Plot, stop: u64) -> Outcome {
         story: Vec::new(),
     };
     let problems = run.play().err().into_iter().collect();
-    let wanted = run.site.running().first().map(|slot| run.children_on(*slot)).unwrap_or_default();
+    let wanted = run.site.running().first().map_or_default(|slot| run.children_on(*slot));
     Outcome {
         plot: format!("{plot}; stops: {}", run.counted),
         wanted,

@@ -157,8 +157,7 @@ fn add_counts(finding: &mut Finding, story: &Story<'_>, operations: &[Finding]) 
         .message
         .as_ref()
         .map_or_else(|| String::from("one"), |message| format!("`{message}`"));
-    let sender =
-        most.last.caller.as_ref().map(|caller| format!(" from {caller}")).unwrap_or_default();
+    let sender = most.last.caller.as_ref().map_or_default(|caller| format!(" from {caller}"));
     let outcome = most.outcome.as_str().replace('_', " ");
     if failed > 0 {
         let example = if most.kind.message.is_none() && sender.is_empty() {
@@ -210,8 +209,7 @@ fn add_counts(finding: &mut Finding, story: &Story<'_>, operations: &[Finding]) 
 
 /// Returns what the error of the last message says.
 fn cause_in_error(last: &Problems) -> Cause {
-    let recipient =
-        last.last.recipient.as_ref().map(|name| format!(", to `{name}`")).unwrap_or_default();
+    let recipient = last.last.recipient.as_ref().map_or_default(|name| format!(", to `{name}`"));
     let advice = match last.outcome {
         MessageFate::NotDelivered if last.awaits_start => {
             "A message waits while its entity loads its state, saves it, or moves. Find out which \
@@ -277,8 +275,7 @@ fn cause_in_actor(facts: &Facts, chain: &Chain<'_>) -> Cause {
         .actor
         .mailbox_depth
         .filter(|depth| *depth > 0)
-        .map(|depth| format!(", with {} waiting", many(depth, "message")))
-        .unwrap_or_default();
+        .map_or_default(|depth| format!(", with {} waiting", many(depth, "message")));
     let running = span(root.actor.handling_ms);
     let (headline, evidence, advice) = match root.actor.cause {
         DelayCause::LongHandler if root.actor.occupies_thread => (
@@ -370,9 +367,7 @@ fn usual_duration(facts: &Facts, link: Link<'_>) -> String {
             && handled.kind.message == link.actor.message
     });
     let mean_ms = of_handler.and_then(|handled| handled.mean_ms);
-    mean_ms
-        .map(|mean_ms| {
-            format!("; {} takes {} on average", handler_of(link), amount(mean_ms, Unit::Ms))
-        })
-        .unwrap_or_default()
+    mean_ms.map_or_default(|mean_ms| {
+        format!("; {} takes {} on average", handler_of(link), amount(mean_ms, Unit::Ms))
+    })
 }

@@ -169,6 +169,8 @@ impl Listing {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::process::{Order, Position, ProcessId};
 
@@ -186,7 +188,7 @@ mod tests {
         let after = |node: &str| next.after(Some(&position(node))).collect::<Vec<_>>();
         assert_eq!(after("b"), [7, 9]);
         assert_eq!(after("a"), [3, 7, 9], "the page before ended with another node's");
-        assert!(after("c").is_empty());
+        assert_matches!(after("c")[..], []);
         let soon = next.next(vec![9, 3, 7, 12, 13], 2 * second + 1000);
         assert_eq!(soon.after(None).collect::<Vec<_>>(), [3, 7, 9]);
     }

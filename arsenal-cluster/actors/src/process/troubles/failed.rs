@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// The time for which a failure is reported.
-const LATELY: Duration = Duration::from_secs(15 * 60);
+const LATELY: Duration = Duration::from_mins(15);
 
 /// From this number of failures of a type within that time on, they are reported even if each
 /// process was replaced.

@@ -135,7 +135,7 @@ fn announce(plan: &Tree) {
 
 /// Returns a field of an object as printable text, which is empty if there is no such field.
 fn text_field(object: &Tree, name: &str) -> String {
-    object.get(name).map(cell).unwrap_or_default()
+    object.get(name).map_or_default(cell)
 }
 
 #[cfg(test)]

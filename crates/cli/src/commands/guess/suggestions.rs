@@ -131,7 +131,7 @@ fn weight(name: &str, candidate: &Candidate) -> u32 {
 fn candidates(whole: &Command) -> Vec<Candidate> {
     let candidate = |words: String, command: &Command| Candidate {
         words,
-        sentence: command.get_about().map(ToString::to_string).unwrap_or_default(),
+        sentence: command.get_about().map_or_default(ToString::to_string),
     };
     let mut candidates = Vec::new();
     for first in visible_below(whole) {

@@ -88,7 +88,7 @@ pub(crate) fn typed_operation<'a>(
 /// parameter, and `--arsenal-server` chooses the server.
 pub(crate) fn server_flags(words: &[String]) -> ServerFlags {
     let operation = CommandWords::find(words).and_then(CommandWords::linked_operation);
-    let parameters = operation.map(|spec| spec.parameters).unwrap_or_default();
+    let parameters = operation.map_or_default(|spec| spec.parameters);
     let value_of = |name: &str| {
         let is_parameter = parameters.iter().any(|parameter| kebab(parameter.name) == name);
         let flag = if is_parameter { format!("--arsenal-{name}") } else { format!("--{name}") };

@@ -79,7 +79,7 @@ impl<'a> Usage<'a> {
     /// Returns the attribute for the actors.
     pub(super) fn attribute(&self) -> String {
         let ractor = self.member.ractors().map(Dependency::key).find(|key| *key != "ractor");
-        let arguments = ractor.map(|name| format!("(ractor = {name})")).unwrap_or_default();
+        let arguments = ractor.map_or_default(|name| format!("(ractor = {name})"));
         let observed = format!("{}::observed{arguments}", self.needed.name).replace('-', "_");
         match self.condition() {
             Some(condition) => format!("#[cfg_attr({condition}, {observed})]"),

@@ -60,7 +60,7 @@ impl LockFile {
             return Ok(());
         }
         let version = locked.unwrap_or(required);
-        let origin = ractor.git().map(|address| format!(" from {address}")).unwrap_or_default();
+        let origin = ractor.git().map_or_default(|address| format!(" from {address}"));
         let advice = if can_update { "; run `cargo update ractor` first" } else { "" };
         Err(NewError::usage(format!(
             "{name} has ractor {version}{origin}, and Arsenal observes 0.14.2 to 0.16{advice}; nothing was written"
@@ -73,7 +73,7 @@ impl LockFile {
             .package
             .iter()
             .find(|package| package.name == member.name && package.source.is_none());
-        let entries = own.map(|package| package.dependencies.as_slice()).unwrap_or_default();
+        let entries = own.map_or_default(|package| package.dependencies.as_slice());
         let candidates = self.package.iter().filter(|package| package.name == dependency.name);
         let used =
             candidates.filter(|package| entries.iter().any(|entry| package.is_named_by(entry)));

@@ -55,7 +55,7 @@ pub(super) fn menu(pen: &mut Pen<'_>, actions: &[Action]) {
 /// Asks whether an action should run, and says what happens then.
 pub(super) fn confirm(pen: &mut Pen<'_>, action: &Action, cluster: Option<&str>) {
     let columns = text_columns(pen);
-    let place = cluster.map(|name| format!(" in cluster {name}")).unwrap_or_default();
+    let place = cluster.map_or_default(|name| format!(" in cluster {name}"));
     let (verb, victim, consequence) = match action {
         Action::Kill(victim) => ("Kill", victim, kill_consequence(victim)),
         Action::Restart(victim) => ("Restart", victim, restart_consequence(victim)),

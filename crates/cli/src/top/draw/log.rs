@@ -58,12 +58,11 @@ pub(super) fn draw(pen: &mut Pen<'_>, model: &Model, log: &LogView) {
 
 fn describe(line: &LogLine, is_alone: bool) -> String {
     let node = if is_alone { String::new() } else { format!(" {}", line.node) };
-    let message = line.message.as_ref().map(|message| format!(" {message}")).unwrap_or_default();
+    let message = line.message.as_ref().map_or_default(|message| format!(" {message}"));
     let author = line
         .actor
         .as_ref()
         .or(line.kind.as_ref())
-        .map(|actor| format!(" [{actor}{message}]"))
-        .unwrap_or_default();
+        .map_or_default(|actor| format!(" [{actor}{message}]"));
     format!("{}{node} {}{author} {}", words::clock(&line.at), line.level.to_uppercase(), line.text)
 }

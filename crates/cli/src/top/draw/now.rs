@@ -104,7 +104,7 @@ fn problems(pen: &mut Pen<'_>, model: &Model, room: usize) {
 
 fn one(pen: &mut Pen<'_>, model: &Model, finding: &Finding, is_selected: bool) {
     let level = Level::of(&finding.level);
-    let since = finding.since.as_deref().map(|since| model.ago(since)).unwrap_or_default();
+    let since = finding.since.as_deref().map_or_default(|since| model.ago(since));
     // Problems of nodes name them already.
     let is_named = finding
         .nodes
@@ -117,7 +117,7 @@ fn one(pen: &mut Pen<'_>, model: &Model, finding: &Finding, is_selected: bool) {
     };
     let care = model.data.alerts.firing.iter().find(|alert| alert.id == finding.id);
     let care = care.and_then(|Alert { acknowledged, .. }| acknowledged.as_ref());
-    let care = care.map(|care| format!("acknowledged by {}, ", care.by)).unwrap_or_default();
+    let care = care.map_or_default(|care| format!("acknowledged by {}, ", care.by));
     let text = format!("{}{}{nodes}", pen::sign(level), finding.summary);
     let style = pen.theme.of(level);
     pen.ends((&text, style), (&format!("{care}{since}"), Style::new()), is_selected);

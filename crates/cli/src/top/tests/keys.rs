@@ -1,5 +1,7 @@
 //! What keys do to the state, and what is asked of the server because of them.
 
+use std::assert_matches;
+
 use arsenal_client::Method;
 use crossterm::event::KeyCode;
 use serde_json::json;
@@ -45,7 +47,7 @@ fn letters_sort_and_words_filter_on_the_server() {
 
     // While a request is on its way, no other of its kind is sent.
     view.types("/@b pay Wor");
-    assert!(view.asked(Topic::Processes).is_empty());
+    assert_matches!(view.asked(Topic::Processes)[..], []);
     view.lists(&[]);
     assert_eq!(view.model.data.processes.data.items.len(), 4, "an old answer is not shown");
     let filtered = view.asked(Topic::Processes).remove(0).path_and_query();
@@ -69,7 +71,7 @@ fn a_kill_is_checked_then_confirmed_then_done() {
 
     // Only `y` kills.
     view.press(KeyCode::Enter);
-    assert!(view.asked(Topic::Action).is_empty());
+    assert_matches!(view.asked(Topic::Action)[..], []);
 
     view.types("k");
     view.answers(Topic::Rehearsal, &json!({}));
@@ -114,7 +116,7 @@ fn the_menu_of_a_finding_has_its_steps_and_those_of_its_alert() {
         assert!(view.screen().contains("Done: "), "{}", view.screen());
     }
     view.types("d4");
-    assert!(view.asked(Topic::Rehearsal).is_empty());
+    assert_matches!(view.asked(Topic::Rehearsal)[..], []);
 }
 
 #[test]
@@ -123,7 +125,7 @@ fn a_letter_of_a_filter_kills_nothing() {
     view.types("k/pa");
     view.answers(Topic::Rehearsal, &json!({}));
     view.types("y");
-    assert!(view.asked(Topic::Action).is_empty());
+    assert_matches!(view.asked(Topic::Action)[..], []);
     assert_eq!(view.model.filter.0, "pay");
 }
 
@@ -154,7 +156,7 @@ fn a_pause_keeps_the_picture() {
     assert!(view.effects.is_empty() && view.model.data.events.is_empty());
     view.types("p");
     assert_eq!(view.model.data.events.len(), 1);
-    assert!(!view.effects.is_empty());
+    assert_matches!(view.effects[..], [_, ..]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The node that is asked ends, hangs or comes back.
 
-use std::time::Duration;
+use std::{assert_matches, time::Duration};
 
 use arsenal_client::{About, Answer, Error};
 use serde_json::json;
@@ -48,9 +48,9 @@ fn if_no_node_answers_they_are_asked_once_a_second() {
         view.effects.clear();
         view.is_silent(Topic::Status);
     }
-    assert!(view.asked(Topic::Status).is_empty());
+    assert_matches!(view.asked(Topic::Status)[..], []);
     view.send(Message::Time(view.model.now + Duration::from_millis(900)));
-    assert!(view.asked(Topic::Status).is_empty());
+    assert_matches!(view.asked(Topic::Status)[..], []);
     view.seconds(1);
     assert_eq!(view.asked(Topic::Status).len(), 1);
 }

@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 
 /// Encodes a value of ours for the disk or for a voter.
 pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_stdvec(value).expect("no type here has an unknown length")
+    postcard::to_vec(value).expect("no type here has an unknown length")
 }
 
 pub(super) fn decode<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> io::Result<T> {

@@ -132,7 +132,7 @@ impl Table {
 
     /// Returns the digest of the names of this node.
     pub(super) fn own_digest(&self) -> Digest {
-        self.source(ME).map(|source| source.digest).unwrap_or_default()
+        self.source(ME).map_or_default(|source| source.digest)
     }
 
     /// Returns the digest of the names that are known of a peer; `None` if they are not complete.
@@ -300,7 +300,7 @@ impl Table {
                 value: claim.value.clone(),
             })
         };
-        claims.map(Claims::as_slice).unwrap_or_default().iter().filter_map(holder).collect()
+        claims.map_or_default(Claims::as_slice).iter().filter_map(holder).collect()
     }
 
     /// Calls `each` for the names of a scope from a place on, in order, until it returns false. Names

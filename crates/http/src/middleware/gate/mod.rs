@@ -185,7 +185,7 @@ impl GateRules {
 
 /// Returns the surface that the client of a request names, or else that of its credentials.
 fn surface_of(caller: &Principal, headers: &HeaderMap) -> Surface {
-    let user_agent = headers.get(header::USER_AGENT).map(HeaderValue::as_bytes).unwrap_or_default();
+    let user_agent = headers.get(header::USER_AGENT).map_or_default(HeaderValue::as_bytes);
     if user_agent.starts_with(b"arsenal/") {
         Surface::Cli
     } else if user_agent.starts_with(b"Mozilla/") {

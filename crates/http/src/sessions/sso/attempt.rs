@@ -19,7 +19,7 @@ use crate::sessions::cookie;
 const COOKIE_PREFIX: &str = "arsenal-sso";
 
 /// Time that a person has to sign in at the provider.
-pub(super) const ATTEMPT_LIFETIME: Duration = Duration::from_secs(15 * 60);
+pub(super) const ATTEMPT_LIFETIME: Duration = Duration::from_mins(15);
 
 /// Maximum number of unfinished attempts of a browser. Their cookies are part of every request, whose size is limited.
 const ATTEMPTS_MAX: usize = 16;
@@ -110,6 +110,8 @@ fn set_cookie(name: &str, value: &str, max_age: Duration, server: &PublicUrl) ->
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use http::header::COOKIE;
 
     use super::*;
@@ -121,7 +123,7 @@ mod tests {
             (0..ATTEMPTS_MAX).map(|_| Attempt::new(None).unwrap()).collect();
         let mut headers = HeaderMap::new();
         for attempt in &attempts {
-            assert!(make_room(&headers, &server).is_empty());
+            assert_matches!(make_room(&headers, &server)[..], []);
             headers.append(
                 COOKIE,
                 format!("{}={}", attempt.cookie_name, attempt.seed).parse().unwrap(),

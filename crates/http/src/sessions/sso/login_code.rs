@@ -12,7 +12,7 @@ use arsenal_sso::{LoginChallenge, LoginVerifier, Person};
 use crate::sessions::{Sessions, signer::SessionHolder, unauthenticated};
 
 /// Time that a person has to copy the code from the browser to the terminal.
-pub(super) const LOGIN_CODE_LIFETIME: Duration = Duration::from_secs(5 * 60);
+pub(super) const LOGIN_CODE_LIFETIME: Duration = Duration::from_mins(5);
 
 impl Sessions {
     /// Returns the login code for a person who has signed in for the run of `login` with this challenge.

@@ -2,7 +2,7 @@
 
 mod streams;
 
-use std::{net::SocketAddr, sync::atomic::AtomicU32};
+use std::{assert_matches, net::SocketAddr, sync::atomic::AtomicU32};
 
 use arsenal_core::membership::CallError;
 use bytes::Bytes;
@@ -137,7 +137,7 @@ async fn a_silent_peer_is_reset_after_its_beats_and_not_before() {
         sleep(Duration::from_millis(10)).await;
     }
     assert!(begun.elapsed() >= PING_EVERY * (MISSED_MAX - 1), "{:?}", begun.elapsed());
-    assert!(endpoint.peers().is_empty());
+    assert_matches!(endpoint.peers()[..], []);
 }
 
 #[tokio::test(start_paused = true)]

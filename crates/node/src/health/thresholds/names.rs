@@ -197,7 +197,7 @@ mod tests {
     fn each_threshold_has_its_name() {
         for name in ThresholdName::ALL {
             assert_eq!(serde_json::to_value(name).unwrap(), name.as_str());
-            assert!(!name.description().is_empty());
+            assert_ne!(name.description(), "");
         }
     }
 

@@ -267,7 +267,7 @@ impl<M> JsonSchema for Handle<M> {
 /// Lets a handle be part of a message between nodes.
 impl<M: Send + 'static> BytesConvertable for Handle<M> {
     fn into_bytes(self) -> Vec<u8> {
-        postcard::to_stdvec(&self.recipient).expect("a recipient has no unknown length")
+        postcard::to_vec(&self.recipient).expect("a recipient has no unknown length")
     }
 
     fn from_bytes(bytes: Vec<u8>) -> Self {

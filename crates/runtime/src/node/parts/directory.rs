@@ -342,11 +342,11 @@ impl Host for RuntimeHost {
     fn voters(&self) -> VoterList {
         let electorate = self.runtime().map(|runtime| runtime.electorate());
         let list = |Electorate { version, voters, .. }| VoterList { version, nodes: voters };
-        electorate.map(list).unwrap_or_default()
+        electorate.map_or_default(list)
     }
 
     fn voter_cards(&self) -> BTreeMap<NodeName, VoterCard> {
-        self.runtime().map(|runtime| runtime.voter_cards()).unwrap_or_default()
+        self.runtime().map_or_default(|runtime| runtime.voter_cards())
     }
 
     fn lists_of_logs(&self) -> BTreeMap<NodeName, u64> {

@@ -15,7 +15,7 @@ impl Probe for ClusterNode {
 
     fn read(&self, values: &mut Values) -> Totals {
         values.write(Series::Actors, Some(as_f64(self.last_counts().total as u64)));
-        let peers = self.endpoint().map(|endpoint| endpoint.peers()).unwrap_or_default();
+        let peers = self.endpoint().map_or_default(|endpoint| endpoint.peers());
         let round_trip = peers.iter().filter_map(|peer| peer.rtt).max();
         values.write(Series::RoundTripMs, round_trip.map(|time| time.as_secs_f64() * 1e3));
         let gossiping_nodes =

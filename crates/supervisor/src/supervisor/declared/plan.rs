@@ -35,7 +35,7 @@ impl DeclarationRecord {
         size: Option<u16>,
     ) -> Self {
         let members = members(name, size);
-        let mut retired = earlier.map(|earlier| earlier.children(name)).unwrap_or_default();
+        let mut retired = earlier.map_or_default(|earlier| earlier.children(name));
         retired.retain(|child| !members.contains(child));
         Self { digest: digest.to_owned(), size, retired }
     }

@@ -116,7 +116,7 @@ impl EntityHost {
         }
         let members = self.node.members();
         let facts = members.others().get(node).and_then(|state| state.facts.as_ref());
-        facts.map(|(facts, _)| facts.node.placement_labels()).unwrap_or_default()
+        facts.map_or_default(|(facts, _)| facts.node.placement_labels())
     }
 }
 

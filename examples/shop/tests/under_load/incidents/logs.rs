@@ -1,7 +1,7 @@
 //! The log lines of three nodes.
 
 use std::{
-    fs,
+    assert_matches, fs,
     io::{BufRead as _, BufReader},
 };
 
@@ -76,7 +76,7 @@ fn the_history_has_the_trace_of_the_request_from_each_node() {
 fn a_flood_leaves_a_gap_and_spares_the_warnings() {
     const LINES: u64 = 40_000;
     let nodes = Nodes::troubled(&[]);
-    assert!(!search(&nodes, "actor=mailer/1&message=pre_start&level=INFO").is_empty());
+    assert_matches!(search(&nodes, "actor=mailer/1&message=pre_start&level=INFO")[..], [_, ..]);
     (0..3).for_each(|_| nodes.visitor(0).visit("PUT /notices/nobody"));
     let stream =
         client().get(nodes.url(0) + "/api/v1/cluster/logs/events?type=Mailer").call().unwrap();

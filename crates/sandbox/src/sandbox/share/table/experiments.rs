@@ -49,7 +49,7 @@ impl Shares {
 
     /// Returns the active faults.
     pub(in crate::sandbox) fn faults(&self, id: &SandboxId) -> Vec<AppliedFault> {
-        self.table().shares.get(id).map(Share::faults).unwrap_or_default()
+        self.table().shares.get(id).map_or_default(Share::faults)
     }
 
     /// Forgets the active faults, because they were ended.
