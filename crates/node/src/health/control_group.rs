@@ -1,8 +1,8 @@
 //! The memory of the control group of this process (Linux).
 //!
-//! sysinfo pairs the lowest limit of all ancestors with the usage of the process's own group. If
-//! the limit is that of a pod or a slice, other groups count against it too, so this module reads
-//! the usage of the group that has the limit.
+//! sysinfo gives the usage without caches only for the process's own group. If the limit is that of
+//! a pod or a slice, other groups count against it too, so this module reads the usage of the group
+//! that has the limit.
 
 use std::{
     fs,

@@ -63,7 +63,6 @@ fn read_process(system: &mut System, had_read: bool, values: &mut Values) {
     values.write(Series::MemoryBytes, process.map(|process| as_f64(process.memory())));
     let open = process.and_then(Process::open_files).map(|open| as_f64(open as u64));
     let most = open_files_limit().map(as_f64);
-    // Counting the files takes one more.
     let open = open.or_else(|| most.filter(|_| is_out_of_files()));
     values.write(Series::OpenFiles, open);
     let share = open.zip(most).map(|(open, most)| 100.0 * open / most.max(1.0));
@@ -71,11 +70,13 @@ fn read_process(system: &mut System, had_read: bool, values: &mut Values) {
     open_files::follow(share.unwrap_or_default());
 }
 
+/// Tells whether this process lacks the two descriptors that sysinfo needs to read it.
 #[cfg(unix)]
 fn is_out_of_files() -> bool {
     use rustix::io::Errno;
 
-    std::fs::File::open("/").is_err_and(|error| Errno::from_io_error(&error) == Some(Errno::MFILE))
+    let second_descriptor = std::fs::File::open("/").and_then(|first| first.try_clone());
+    second_descriptor.is_err_and(|error| Errno::from_io_error(&error) == Some(Errno::MFILE))
 }
 
 #[cfg(not(unix))]

@@ -3,13 +3,16 @@
 use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
 
 /// Refreshes the CPU time and the memory of this process in `system`, and returns the process.
+///
+/// Returns `None` if it cannot be read, as when it has run out of files. `system` then still holds the last reading.
 #[doc(hidden)]
 pub fn own_process(system: &mut System) -> Option<&Process> {
     let pid = Pid::from_u32(std::process::id());
     // Otherwise sysinfo would read the files of each thread, too.
     let kinds = ProcessRefreshKind::nothing().with_cpu().with_memory().without_tasks();
-    system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, kinds);
-    system.process(pid)
+    let refreshed =
+        system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, kinds);
+    system.process(pid).filter(|_| refreshed > 0)
 }
 
 /// Returns the number of files that this process may have open.
