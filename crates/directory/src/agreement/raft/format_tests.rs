@@ -216,3 +216,10 @@ fn answers_keep_their_bytes() {
     ];
     assert_eq!(answers.each_ref().map(|answer| encode(answer)[0]), [0, 1, 2, 3, 4, 5, 6]);
 }
+
+#[test]
+fn the_error_of_a_cut_record_names_its_cause() {
+    let bytes = encode(&"a name");
+    let error = decode::<String>(&bytes[..3]).unwrap_err();
+    assert!(error.to_string().starts_with("a record is cut off or damaged"), "{error}");
+}

@@ -30,5 +30,7 @@ pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
 }
 
 pub(super) fn decode<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> io::Result<T> {
-    postcard::from_bytes(bytes).map_err(io::Error::other)
+    // The errors of postcard are bare names, such as `Pop`.
+    postcard::from_bytes(bytes)
+        .map_err(|error| io::Error::other(format!("a record is cut off or damaged ({error})")))
 }
