@@ -4,20 +4,20 @@
 use std::{net::SocketAddr, sync::Arc, time::Duration};
 
 use arsenal_cluster::network::{
-    DatagramKey, Down, Network as _, RefusedConnections, WantedPeer,
+    DatagramKey, DialError, Down, Network as _, RefusedConnections, WantedPeer,
     ractor::{ClusterTls, RactorConfig, RactorNetwork, SessionServer},
 };
 use ractor::{Actor, ActorProcessingErr, ActorRef, pg};
 use ractor_cluster::{
-    IncomingEncryptionMode, NodeServer, NodeServerMessage, RactorClusterMessage, client_connect,
-    client_connect_enc, node::NodeServerSessionInformation,
+    IncomingEncryptionMode, NodeEventSubscription, NodeServer, NodeServerMessage,
+    RactorClusterMessage, client_connect, client_connect_enc, node::NodeServerSessionInformation,
 };
 use tokio::time::{Instant, sleep};
 
 use super::{
     node::{Event, TestNode},
     process::{Peer, SECRET},
-    ractor::{ANY_PORT, own_port},
+    ractor::{ANY_PORT, attempt, own_port},
     tls::{self, Certificates},
     world::SOON,
 };
@@ -300,4 +300,37 @@ pub(crate) async fn both_dial() {
         }
         sleep(Duration::from_millis(5)).await;
     }
+}
+
+/// A subscriber that holds up the node server whenever a session opens, as a busy machine can.
+struct Stalling;
+
+/// The time for which the node server is held up. A handshake on loopback takes much less.
+const STALL: Duration = Duration::from_millis(200);
+
+impl NodeEventSubscription for Stalling {
+    fn node_session_opened(&self, _: NodeServerSessionInformation) {
+        // The session must go on meanwhile, so the other tasks leave this thread.
+        tokio::task::block_in_place(|| std::thread::sleep(STALL));
+    }
+
+    fn node_session_disconnected(&self, _: NodeServerSessionInformation) {}
+
+    fn node_session_authenticated(&self, _: NodeServerSessionInformation) {}
+}
+
+/// The other end sends its name and closes the connection while the node server is held up. The
+/// dialler must still learn who that was, and that it has another secret.
+pub(crate) async fn other_secret_when_behind() {
+    let program = Program::start("a").await;
+    let stalling = NodeServerMessage::SubscribeToEvents {
+        id: String::from("stalling"),
+        subscription: Box::new(Stalling),
+    };
+    program.server.cast(stalling).unwrap();
+    let network = program.open("a#1", ANY_PORT.into()).await;
+    let node = TestNode::start(Arc::<RactorNetwork>::clone(&network));
+    let stranger = Peer::start("b#1", own_port(), SECRET, own_port());
+    node.network_want(vec![stranger.wanted()]);
+    attempt(&network, stranger.address, &DialError::OtherSecret(stranger.id.clone())).await;
 }

@@ -127,6 +127,11 @@ mod checks {
     }
 
     #[test]
+    fn another_secret_is_recognised_by_a_node_server_that_is_behind() {
+        check("other_secret_when_behind");
+    }
+
+    #[test]
     fn nodes_that_dial_each_other_at_once_are_not_taken_for_strangers() {
         check("at_once");
     }

@@ -104,6 +104,7 @@ async fn run(check: &str) {
         "uncertified" => return given::uncertified().await,
         "closing" => return given::closing().await,
         "both_dial" => return given::both_dial().await,
+        "other_secret_when_behind" => return given::other_secret_when_behind().await,
         _ => {}
     }
     let (check, sort) = if let Some(check) = check.strip_prefix("tls-") {

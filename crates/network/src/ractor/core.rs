@@ -8,13 +8,13 @@ use std::{
 
 use arsenal_core::locks::IgnorePoison as _;
 use ractor::ActorRef;
-use ractor_cluster::NodeServerMessage;
+use ractor_cluster::{ClusterBidiStream, NodeServerMessage};
 use tokio::{runtime::Handle, sync::watch, time::Instant};
 
 use super::{
     connection::RactorConnection, dial::Dialling, external_sessions::Lent, link::RactorLink,
-    message::AgentMessage, rejections::Rejections, server::Server, sessions::RactorSessions,
-    shared_stream::shared, tls::ClusterTls,
+    message::AgentMessage, ordered_end::OrderedEnd, rejections::Rejections, server::Server,
+    sessions::RactorSessions, shared_stream::shared, tls::ClusterTls,
 };
 use crate::{
     Attempt, ClusterName, Down, Peer, PeerId, Sink, WantedPeer, dial_targets::DialTargets,
@@ -171,12 +171,13 @@ impl Core {
         is_server: bool,
     ) -> std::io::Result<()> {
         let (stream, frames) = shared(peer_addr, connection.into_halves(), &self.runtime);
-        if is_server {
+        let stream: Box<dyn ClusterBidiStream> = if is_server {
             self.state().sessions.accepted(peer_addr, frames);
+            Box::new(stream)
         } else {
             self.state().sessions.dialling(peer_addr, frames, Instant::now());
-        }
-        let stream = Box::new(stream);
+            Box::new(OrderedEnd { stream, server: self.server.clone() })
+        };
         let message = NodeServerMessage::ConnectionOpenedExternal { stream, is_server };
         self.server.actor.cast(message).map_err(|_ended| {
             if !is_server {

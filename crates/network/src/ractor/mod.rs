@@ -22,6 +22,7 @@ mod external_sessions;
 mod link;
 mod message;
 mod open;
+mod ordered_end;
 mod outbox;
 mod reason;
 mod rejections;
