@@ -330,6 +330,7 @@ pub(crate) async fn other_secret_when_behind() {
     program.server.cast(stalling).unwrap();
     let network = program.open("a#1", ANY_PORT.into()).await;
     let node = TestNode::start(Arc::<RactorNetwork>::clone(&network));
+    // Its secret is not the cookie of the program.
     let stranger = Peer::start("b#1", own_port(), SECRET, own_port());
     node.network_want(vec![stranger.wanted()]);
     attempt(&network, stranger.address, &DialError::OtherSecret(stranger.id.clone())).await;

@@ -175,8 +175,9 @@ impl Core {
             self.state().sessions.accepted(peer_addr, frames);
             Box::new(stream)
         } else {
+            let gate = Arc::clone(&frames.gate);
             self.state().sessions.dialling(peer_addr, frames, Instant::now());
-            Box::new(OrderedEnd { stream, server: self.server.clone() })
+            Box::new(OrderedEnd { stream, gate, server: self.server.clone() })
         };
         let message = NodeServerMessage::ConnectionOpenedExternal { stream, is_server };
         self.server.actor.cast(message).map_err(|_ended| {

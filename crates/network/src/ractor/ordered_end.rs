@@ -4,11 +4,14 @@
 //! lets the end of an actor overtake the messages in the mailbox of its supervisor. So a node server
 //! that is behind would report a session without a name, and a peer with another secret would look
 //! like one that closed the connection without a word. An accepted session waits for the node server
-//! by itself.
+//! by itself, for up to 500 ms.
+//!
+//! The end of a path is not held back: its peer is known, and must be reported as lost at once.
 
 use std::{
     io,
     pin::Pin,
+    sync::Arc,
     task::{Context, Poll, ready},
 };
 
@@ -16,20 +19,24 @@ use futures_util::{FutureExt as _, future::BoxFuture};
 use ractor_cluster::{BoxRead, BoxWrite, ClusterBidiStream};
 use tokio::io::{AsyncRead, ReadBuf};
 
-use super::{server::Server, shared_stream::SessionStream};
+use super::{
+    server::Server,
+    shared_stream::{Gate, SessionStream},
+};
 
-/// A connection whose end reaches the session after the node server has handled its earlier
-/// messages.
+/// A dialled connection. Until it is a path, its end reaches the session only after the node server
+/// has handled the earlier messages of that session.
 pub(super) struct OrderedEnd {
     pub(super) stream: SessionStream,
+    pub(super) gate: Arc<Gate>,
     pub(super) server: Server,
 }
 
 impl ClusterBidiStream for OrderedEnd {
     fn split(self: Box<Self>) -> (BoxRead, BoxWrite) {
-        let Self { stream, server } = *self;
+        let Self { stream, gate, server } = *self;
         let (half, writer) = Box::new(stream).split();
-        (Box::new(Reader { half, server, ending: None }), writer)
+        (Box::new(Reader { half, gate, server, ending: None }), writer)
     }
 
     fn peer_label(&self) -> Option<String> {
@@ -39,6 +46,7 @@ impl ClusterBidiStream for OrderedEnd {
 
 struct Reader {
     half: BoxRead,
+    gate: Arc<Gate>,
     server: Server,
     /// The result of the read that found the end, while it is held back.
     ending: Option<BoxFuture<'static, io::Result<()>>>,
@@ -56,7 +64,7 @@ impl AsyncRead for Reader {
             let room = out.remaining();
             let result = ready!(Pin::new(&mut self.half).poll_read(cx, out));
             let has_ended = result.is_err() || (room > 0 && out.remaining() == room);
-            if !has_ended {
+            if !has_ended || !self.gate.is_early() {
                 return Poll::Ready(result);
             }
             hold_back(result, self.server.clone()).boxed()

@@ -55,7 +55,12 @@ impl Gate {
     /// Returns true if a frame of this length may arrive. Before the path is up, the other end may not
     /// have proved yet who it is.
     pub(super) fn takes(&self, length: usize) -> bool {
-        length <= EARLY_BYTES_MAX || !matches!(*self.0.lock().ignore_poison(), Delivery::Early(_))
+        length <= EARLY_BYTES_MAX || !self.is_early()
+    }
+
+    /// Returns true if the connection has not become a path yet.
+    pub(in super::super) fn is_early(&self) -> bool {
+        matches!(*self.0.lock().ignore_poison(), Delivery::Early(_))
     }
 
     /// Returns true if so many frames wait for their path.
