@@ -309,6 +309,7 @@ struct Stalling;
 const STALL: Duration = Duration::from_millis(200);
 
 impl NodeEventSubscription for Stalling {
+    #[expect(clippy::disallowed_methods, reason = "only blocking holds up the node server")]
     fn node_session_opened(&self, _: NodeServerSessionInformation) {
         // The session must go on meanwhile, so the other tasks leave this thread.
         tokio::task::block_in_place(|| std::thread::sleep(STALL));
