@@ -29,6 +29,7 @@ pub(crate) fn print(
         {
             print_examples(program, catalogue, words);
             print_verbs_if_missing(program, catalogue, words);
+            print_advice(program, catalogue, words);
         }
         hint_at_file_flag(catalogue, words, error);
         return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(Exit::Usage as u8));
@@ -44,6 +45,7 @@ pub(crate) fn print(
     }
     let commands = guess::Commands { whole: &whole, program, catalogue };
     say(format_args!("{}", guess::refusal(commands, words)));
+    print_advice(program, catalogue, words);
     hint_at_server(words);
     ExitCode::from(Exit::Usage as u8)
 }
@@ -56,6 +58,15 @@ pub(crate) fn print_examples(program: &Command, catalogue: &Catalogue, words: &[
         commands.named_exactly(words).and_then(|(command, _)| command.get_after_help())
     {
         say(format_args!("\n{examples}"));
+    }
+}
+
+/// Says how the job is done that the words seem to ask for.
+fn print_advice(program: &Command, catalogue: &Catalogue, words: &[String]) {
+    let whole = whole(program, catalogue, words);
+    let commands = guess::Commands { whole: &whole, program, catalogue };
+    if let Some(advice) = guess::advice(commands, words) {
+        say(format_args!("\n{advice}"));
     }
 }
 

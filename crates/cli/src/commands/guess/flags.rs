@@ -2,30 +2,40 @@
 
 use std::path::Path;
 
-use clap::{Arg, Command};
+use arsenal_core::effect::Effect;
+use clap::{Arg, Command, builder::PossibleValue};
 
 use super::{Commands, is_looking};
 use crate::{
-    catalogue::{Kind, Parameter, Place},
+    catalogue::{Kind, Operation, Parameter, Place},
     commands::{flag, typed_operation},
 };
 
 /// Guessed flags with the words that may replace them. The first replacement that a command takes wins.
 const FLAGS: &[(&str, &[&str])] = &[
+    ("--all-namespaces", &["--all"]),
+    ("--confirm", &["--yes"]),
+    ("--duration", &["--ttl"]),
     ("--expires", &["--ttl"]),
     ("--expires-in", &["--ttl"]),
+    ("--follow", &["--watch"]),
     ("--for", &["--duration"]),
-    ("--force", &["--mode=kill"]),
+    ("--force", &["--mode=kill", "--yes"]),
     ("--format", &["--output"]),
     ("--from", &["--since"]),
     ("--grace-period", &["--grace"]),
     ("--grep", &["--text"]),
     ("--json", &["--output=json"]),
+    ("--limit", &["--replay"]),
+    ("--lines", &["--limit", "--replay"]),
+    ("--nodes", &["--between"]),
     ("--read-only", &["--role=read"]),
     ("--replicas", &["--count"]),
     ("--search", &["--text"]),
     ("--selector", &["--label"]),
+    ("--severity", &["--level", "--health"]),
     ("--sort-by", &["--sort", "--by"]),
+    ("--state", &["--status"]),
     ("--tail", &["--limit", "--replay"]),
     ("--to", &["--until", "--node"]),
     ("--yaml", &["--output=yaml"]),
@@ -34,13 +44,24 @@ const FLAGS: &[(&str, &[&str])] = &[
     ("-l", &["--label"]),
 ];
 
+/// Guessed switches that ask a read for what it does anyway.
+const NEEDLESS_FLAGS: [&str; 4] = ["--all-namespaces", "--all-nodes", "--timestamps", "-A"];
+
+/// Guessed values of flags with the choices that they mean. A guess also takes the beginning of a choice.
+const CHOICES: [(&str, &str); 1] = [("cpu", "busy")];
+
+/// Operations with a word after their command that only repeats what they do.
+const NEEDLESS_WORDS: [(&str, &str); 2] = [("fault.create", "cut"), ("fault.create", "partition")];
+
 /// Returns the command line without the argument that clap does not know, if its meaning is clear.
 pub(super) fn corrected(
     commands: Commands<'_>,
     words: &[String],
     unknown: &str,
 ) -> Option<Vec<String>> {
-    let (command, name_length) = commands.named_exactly(words)?;
+    let Some((command, name_length)) = commands.named_exactly(words) else {
+        return as_list(commands, words, unknown);
+    };
     // gh names the shell of its completions with a flag.
     if command.get_name() == "completions" && ["-s", "--shell"].contains(&unknown) {
         return Some(words.iter().filter(|word| *word != unknown).cloned().collect());
@@ -51,34 +72,98 @@ pub(super) fn corrected(
     if is_needless_verb && typed_operation(commands.catalogue, words).is_some() {
         return Some(words.iter().take(1).chain(words.iter().skip(2)).cloned().collect());
     }
+    let without_needless = || {
+        let operation = typed_operation(commands.catalogue, words)?;
+        without_needless(operation, words, name_length, unknown)
+    };
     if unknown.starts_with('-') {
-        with_known_flag(command, words, unknown)
+        with_known_flag(command, words, unknown).or_else(without_needless)
     } else {
-        with_flag_for_values(commands, words, name_length)
+        without_needless().or_else(|| with_flag_for_values(commands, words, name_length))
     }
+}
+
+/// Adds the verb to a group that is followed by a flag of its list, as in `audit --limit 10`.
+fn as_list(commands: Commands<'_>, words: &[String], unknown: &str) -> Option<Vec<String>> {
+    let (group, flags) = words.split_first()?;
+    let listing = [&[group.clone(), String::from("list")], flags].concat();
+    let (command, _) = commands.named_exactly(&listing)?;
+    let long_name = unknown.strip_prefix("--")?;
+    let takes_flag = command.get_arguments().any(|arg| arg.get_long() == Some(long_name));
+    let is_read =
+        typed_operation(commands.catalogue, &listing)?.details().effect() == Effect::Reads;
+    // Most commands of the group take these, so they do not show that the list is meant.
+    let is_general = ["--node", "--output", "--timeout"].contains(&unknown);
+    (takes_flag && is_read && !is_general).then_some(listing)
+}
+
+/// Leaves out an argument that asks a built-in operation for nothing more than it does.
+fn without_needless(
+    operation: &Operation,
+    words: &[String],
+    name_length: usize,
+    unknown: &str,
+) -> Option<Vec<String>> {
+    let index = words.iter().rposition(|word| word == unknown)?;
+    let is_read = operation.details().effect() == Effect::Reads;
+    let is_needless = (is_read && NEEDLESS_FLAGS.contains(&unknown))
+        || (index == name_length && NEEDLESS_WORDS.contains(&(operation.name.as_str(), unknown)));
+    let mut corrected = words.to_vec();
+    corrected.remove(index);
+    (is_needless && operation.is_built_in()).then_some(corrected)
 }
 
 /// Replaces a guessed flag.
 fn with_known_flag(command: &Command, words: &[String], guessed: &str) -> Option<Vec<String>> {
     let (_, replacements) = FLAGS.iter().find(|(flag, _)| *flag == guessed)?;
-    let is_offered = |replacement: &&&str| {
+    let with_its_flag = |replacement: &&'static str| {
         let (flag, value) = replacement.split_once('=').unwrap_or((replacement, ""));
         let takes_value = |arg: &Arg| {
             value.is_empty()
                 || arg.get_possible_values().iter().any(|choice| choice.get_name() == value)
         };
         let mut offered = command.get_arguments().filter(|arg| !arg.is_hide_set());
-        offered.any(|arg| arg.get_long() == flag.strip_prefix("--") && takes_value(arg))
+        let arg =
+            offered.find(|arg| arg.get_long() == flag.strip_prefix("--") && takes_value(arg))?;
+        Some((*replacement, arg))
     };
-    let replacement = replacements.iter().find(is_offered)?;
+    let (replacement, arg) = replacements.iter().find_map(with_its_flag)?;
     let is_guessed = |word: &String| word.split('=').next() == Some(guessed);
     let index = words.iter().position(is_guessed)?;
     let mut corrected = words.to_vec();
     let typed = corrected.remove(index);
+    // gh names fields after `--json`. Here the JSON always has all of them.
+    if guessed == "--json" && corrected.get(index).is_some_and(|word| are_fields(word)) {
+        corrected.remove(index);
+    }
     let mut new_words: Vec<String> = replacement.split('=').map(str::to_owned).collect();
     new_words.extend(typed.split_once('=').map(|(_, value)| value.to_owned()));
     corrected.splice(index..index, new_words);
+    if let Some(value) = corrected.get_mut(index + 1)
+        && let Some(choice) = meant_choice(arg, value)
+    {
+        *value = choice;
+    }
     Some(corrected)
+}
+
+/// Returns true if the word after `--json` names fields. Any other word may be a value of the command.
+fn are_fields(word: &str) -> bool {
+    !word.starts_with('-') && (word.contains(',') || ["id", "name", "status"].contains(&word))
+}
+
+/// Returns the only choice of a flag that a value can mean. kubectl begins such a value with a full stop.
+fn meant_choice(arg: &Arg, value: &str) -> Option<String> {
+    if !arg.get_action().takes_values() {
+        return None;
+    }
+    let value = value.trim_start_matches('.');
+    let meant =
+        CHOICES.iter().find(|(guessed, _)| *guessed == value).map_or(value, |(_, meant)| meant);
+    let choices = arg.get_possible_values();
+    let mut fitting =
+        choices.iter().map(PossibleValue::get_name).filter(|name| name.starts_with(meant));
+    fitting.next().filter(|_| fitting.next().is_none()).map(str::to_owned)
 }
 
 /// Adds the flag to the values that follow the command, as in `sandbox create try`, if only one parameter can be meant.
@@ -104,7 +189,8 @@ fn with_flag_for_values(
         return Some([before, &[String::from("--file")], rest].concat());
     }
     // For a file that does not exist, a hint names the flag.
-    if values.is_empty() || values.iter().any(|value| Path::new(value).extension().is_some()) {
+    let may_be_file = |value: &String| details.has_body() && Path::new(value).extension().is_some();
+    if values.is_empty() || values.iter().any(may_be_file) {
         return None;
     }
     let is_missing = |parameter: &&Parameter| {
@@ -116,6 +202,7 @@ fn with_flag_for_values(
         [only] => only,
         // The one value of a search is its text.
         [] if operation.name == "log.search" => details.parameter("text")?,
+        [] if details.effect() == Effect::Reads => details.parameter("name")?,
         several => several.iter().find(|parameter| parameter.name == "name")?,
     };
     if values.len() > 1 && !matches!(parameter.kind, Kind::List(_)) {

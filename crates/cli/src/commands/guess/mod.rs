@@ -15,7 +15,7 @@ use clap::{
     error::{ContextKind, ContextValue, ErrorKind},
 };
 
-pub(crate) use self::suggestions::{refusal, verbs_of};
+pub(crate) use self::suggestions::{advice, refusal, verbs_of};
 use crate::{
     catalogue::{Catalogue, Operation, Place},
     help,
@@ -74,8 +74,12 @@ pub(crate) fn corrected(
         return Some(split);
     }
     let is_unknown_command = error.kind() == ErrorKind::InvalidSubcommand;
-    let by_synonyms = || is_unknown_command.then(|| commands.by_synonyms(&typed)).flatten();
-    let guessed = phrases::translated(commands, &typed).or_else(by_synonyms);
+    let mut guessed = phrases::translated(commands, &typed);
+    if is_unknown_command {
+        guessed = guessed
+            .or_else(|| commands.by_synonyms(&typed))
+            .or_else(|| phrases::for_actor(commands, &typed));
+    }
     if let Some(guessed) = guessed {
         return commands.can_run(&guessed).then_some(guessed);
     }

@@ -1,8 +1,8 @@
 //! The habits of other command lines that synonyms do not explain.
 
-use arsenal_core::vocabulary::meanings;
+use arsenal_core::vocabulary::{SYNONYMS, meanings};
 
-use super::{Commands, Typed};
+use super::{Commands, Typed, meant_below};
 use crate::catalogue::Operation;
 
 /// Stands in a command for the value that follows the typed phrase. Without such a value, it is left out with its flag.
@@ -21,20 +21,30 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor rm", "actor stop"),
     ("actor logs", "log search --actor VALUE"),
     ("actor log", "log search --actor VALUE"),
+    ("actor events", "actor history"),
+    ("actor mailbox", "actor show"),
     ("actor move", "child move"),
+    ("actor restarts", "actor failures"),
+    ("actor stats", "actor show"),
     ("actor top", "health top"),
     ("actor tree", "supervisor trees"),
     ("alert silence", "silence create --alert"),
     ("alert mute", "silence create --alert"),
+    ("all get", "actor list"),
+    ("audit log", "audit list"),
+    ("audit logs", "audit list"),
     ("auth login", "login"),
     ("auth logout", "logout"),
     ("auth status", "caller show"),
     ("auth whoami", "caller show"),
     ("cluster info", "status"),
+    ("cluster members", "node list"),
     ("cluster nodes", "node list"),
+    ("cluster view", "status"),
     ("config current-context", "context show"),
     ("config delete-context", "context remove"),
     ("config get-contexts", "context list"),
+    ("config list", "context list"),
     ("config set-context", "context set"),
     ("config use-context", "context use"),
     ("config view", "context show"),
@@ -42,20 +52,32 @@ const PHRASES: &[(&str, &str)] = &[
     ("context switch", "context use"),
     ("event get", EVENTS),
     ("event list", EVENTS),
+    ("event watch", "cluster events --include-activity"),
     ("experiment start", "experiment run"),
     ("log get", "log search --actor VALUE"),
     ("log list", "log search"),
     ("link cut", "fault inject"),
+    ("fault clear", "fault end"),
     ("fault cut", "fault inject"),
+    ("fault partition", "fault inject"),
     ("node drain", "supervisor drain"),
     ("node logs", "log search --node VALUE"),
-    ("node top", "health metrics"),
+    ("node metrics", "health metrics --node VALUE"),
+    ("node profile", "profile create --nodes VALUE"),
+    ("node top", "health metrics --node VALUE"),
     ("node uncordon", "supervisor undrain"),
     ("node undrain", "supervisor undrain"),
     ("profile record", "profile create"),
     ("profile start", "profile create"),
     ("profile cpu", "profile create --kind cpu"),
+    ("registry get", "registry list --name VALUE"),
+    ("registry lookup", "registry list --name VALUE"),
+    ("supervision tree", "supervisor trees"),
+    ("supervisor tree", "supervisor trees"),
     ("trace start", "trace create"),
+    ("tree get", "supervisor trees"),
+    ("voter get", "cluster quorum"),
+    ("voter list", "cluster quorum"),
     ("backup take", "backup create"),
     ("run cancel", "operation cancel-run"),
     ("run view", "operation show-run"),
@@ -68,9 +90,19 @@ const PHRASES: &[(&str, &str)] = &[
     ("health", "status"),
     ("logs", "log search --actor VALUE"),
     ("ps", "actor list"),
+    ("tree", "supervisor trees"),
     ("uncordon", "supervisor undrain"),
+    ("use-context", "context use"),
     ("version", "--version"),
     ("whoami", "caller show"),
+];
+
+/// The verbs after which a name without a noun is that of an actor, as in `inspect stock`. None of them loses anything.
+const OF_ACTORS: [(&str, &str); 4] = [
+    ("describe", "actor show"),
+    ("inspect", "actor show"),
+    ("state", "actor state"),
+    ("trace", "actor trace"),
 ];
 
 /// The flags that turn a search in the log into a stream.
@@ -98,6 +130,20 @@ pub(super) fn translated(commands: Commands<'_>, typed: &Typed) -> Option<Vec<St
         let fits = length > exact_length && begins_with(commands, typed, phrase);
         (fits && is_arsenals(commands, command)).then(|| filled(command, typed, length))
     })
+}
+
+/// Returns the command line for a verb that is followed by nothing but the name of an actor.
+pub(super) fn for_actor(commands: Commands<'_>, typed: &Typed) -> Option<Vec<String>> {
+    if typed.names.len() != 2 {
+        return None;
+    }
+    let verb = typed.name(0)?;
+    let name = typed.name(1)?;
+    let (_, command) = OF_ACTORS.iter().find(|(of_actor, _)| *of_actor == verb)?;
+    let is_synonym = |word: &String| SYNONYMS.iter().any(|set| set.contains(&word.as_str()));
+    let is_command_word =
+        meant_below(commands.whole, &name).is_some() || meanings(&name).iter().any(is_synonym);
+    (!is_command_word && is_arsenals(commands, command)).then(|| typed.with_command(command, 1))
 }
 
 /// Returns true if the typed words begin with a phrase.
@@ -139,6 +185,12 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
             words.remove(placeholder_index - 1);
         }
     }
+    // Whoever names a node for a profile wants a profile of that node, and does not choose where the request goes.
+    if command.starts_with("profile create") {
+        for word in words.iter_mut().filter(|word| word.split('=').next() == Some("--node")) {
+            word.insert("--node".len(), 's');
+        }
+    }
     let follow_index = words.iter().position(|word| FOLLOW_FLAGS.contains(&word.as_str()));
     if let Some(index) = follow_index.filter(|_| command.starts_with("log search")) {
         words.remove(index);
@@ -170,5 +222,5 @@ fn for_events(mut words: Vec<String>) -> Vec<String> {
 
 #[cfg(test)]
 pub(super) fn commands_of_phrases() -> impl Iterator<Item = &'static str> {
-    PHRASES.iter().map(|(_, command)| *command)
+    PHRASES.iter().chain(&OF_ACTORS).map(|(_, command)| *command)
 }

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use arsenal_core::{lean::SharedSort as _, nearest::text_distance, vocabulary::meanings};
 use clap::Command;
 
-use super::{Commands, Typed};
+use super::{Commands, Typed, is_looking};
 use crate::harmless::plain;
 
 /// The number of commands that are suggested.
@@ -19,11 +19,14 @@ const MEANS_WORD: u32 = 4;
 const RESEMBLES_WORD: u32 = 3;
 const IN_SENTENCE: u32 = 1;
 
+/// The further weight of a word that means the group of a command: a noun says more than a verb that most groups have.
+const MEANS_GROUP: u32 = 2;
+
 /// Words of other command lines that have no exact match here, each with the commands that come closest.
 const CLOSEST: &[(&str, &[&str])] = &[
     ("apply", &["sandbox create", "child start", "remedy set", "experiment run"]),
     ("cordon", &["supervisor drain"]),
-    ("dashboard", &["top", "dev"]),
+    ("dashboard", &["top"]),
     ("exec", &["actor send"]),
     ("init", &["new app", "new observer"]),
     ("join", &["serve"]),
@@ -33,6 +36,38 @@ const CLOSEST: &[(&str, &[&str])] = &[
     ("run", &["experiment run", "actor start", "operation list-runs", "serve"]),
     ("shutdown", &["node leave"]),
     ("up", &["dev", "serve"]),
+];
+
+/// Advice for jobs that the typed command does not do, nor one with a similar name.
+struct Advice {
+    /// The words that the refused command line begins with.
+    typed: &'static [&'static str],
+    /// A command that shows that the program has what the advice is about.
+    needs: &'static str,
+    sentence: &'static str,
+}
+
+const ADVICE: [Advice; 4] = [
+    Advice {
+        typed: &["browse", "dashboard", "open", "ui", "web"],
+        needs: "actor list",
+        sentence: "The dashboard needs no command: open the address of the server in a browser. `context show` prints that address.",
+    },
+    Advice {
+        typed: &["backup create"],
+        needs: "backup create",
+        sentence: "The backup is the output of this command. To save it, append `> FILE`.",
+    },
+    Advice {
+        typed: &["findings"],
+        needs: "actor list",
+        sentence: "`findings` has no filters: it lists all findings, the worst first. `--columns level,summary` gives one line for each.",
+    },
+    Advice {
+        typed: &["fault create", "fault inject"],
+        needs: "experiment run",
+        sentence: "This command only cuts links. For a slow link, and for faults of actors, use `experiment run`; `new experiment` writes its file.",
+    },
 ];
 
 /// The verbs that remove something. In these groups, the command for that has a verb that is no synonym of theirs.
@@ -67,6 +102,16 @@ pub(crate) fn refusal(commands: Commands<'_>, words: &[String]) -> String {
         )),
     }
     lines.join("\n")
+}
+
+/// Returns the advice for a refused command line, if there is some.
+pub(crate) fn advice(commands: Commands<'_>, words: &[String]) -> Option<&'static str> {
+    let words_of = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<String>>();
+    let applies = |advice: &&Advice| {
+        advice.typed.iter().any(|typed| words.starts_with(&words_of(typed)))
+            && commands.named_exactly(&words_of(advice.needs)).is_some()
+    };
+    ADVICE.iter().find(applies).map(|advice| advice.sentence)
 }
 
 /// Returns the sentence that lists the verbs of a group.
@@ -115,8 +160,16 @@ fn closest_commands(names: &[String]) -> Vec<&'static str> {
 fn weight(name: &str, candidate: &Candidate) -> u32 {
     let words: Vec<&str> =
         candidate.words.split(' ').chain(candidate.words.split([' ', '-'])).collect();
-    if meanings(name).iter().any(|meaning| words.contains(&meaning.as_str())) {
+    let meanings = meanings(name);
+    if meanings.iter().any(|meaning| words.first() == Some(&meaning.as_str())) {
+        return MEANS_WORD + MEANS_GROUP;
+    }
+    if meanings.iter().any(|meaning| words.contains(&meaning.as_str())) {
         return MEANS_WORD;
+    }
+    // A group without `show` has its details in its list.
+    if is_looking(name) && words.last() == Some(&"list") {
+        return RESEMBLES_WORD;
     }
     let typos_max = name.len().div_ceil(LETTERS_PER_TYPO);
     if words.iter().any(|word| text_distance(name, word).is_some_and(|typos| typos <= typos_max)) {
@@ -153,5 +206,6 @@ fn visible_below(parent: &Command) -> impl Iterator<Item = &Command> {
 #[cfg(test)]
 pub(super) fn commands_of_tables() -> impl Iterator<Item = &'static str> {
     let closest = CLOSEST.iter().flat_map(|(_, commands)| commands.iter().copied());
-    closest.chain(REMOVALS.iter().map(|(_, command)| *command))
+    let removals = REMOVALS.iter().map(|(_, command)| *command);
+    closest.chain(removals).chain(ADVICE.iter().map(|advice| advice.needs))
 }

@@ -76,6 +76,22 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("fault add a b", "fault inject --between=a --between=b"),
         ("config use-context prod", "context use prod"),
         ("auth status", "caller show"),
+        ("actor list --json name,node", "actor list --output json"),
+        ("actor show --json stock", "actor show --output json stock"),
+        ("actor mailbox stock", "actor show stock"),
+        ("inspect stock", "actor show stock"),
+        ("trace stock --duration 5s", "actor trace stock --duration 5s"),
+        ("actor restarts stock.0", "actor failures --name=stock.0"),
+        ("top actors --sort-by mailbox", "health top --by mailbox_depth"),
+        ("get actors --sort-by=.cpu", "actor list --sort busy"),
+        ("top node a", "health metrics --node a"),
+        ("get nodes -A", "node list"),
+        ("tree", "supervisor trees"),
+        ("audit log --since 1h", "audit list --since 1h"),
+        ("audit --limit 10", "audit list --limit 10"),
+        ("profile cpu --node a", "profile create --kind cpu --nodes a"),
+        ("drain c --force", "supervisor drain c --yes"),
+        ("fault inject partition --nodes a,b", "fault inject --between a,b"),
     ] {
         assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
     }
@@ -94,10 +110,27 @@ fn an_unclear_guess_runs_nothing_and_names_the_commands() {
         ("actr lst", "actor list"),
         ("health metrcs", "health metrics"),
         ("apply -f x.yaml", "sandbox create"),
+        ("describe alert x", "alert list"),
     ] {
         let refusal = understood_with(&catalogue, typed).unwrap_err();
         assert!(refusal.contains(&format!("  arsenal {suggested} ")), "{typed}: {refusal}");
     }
+}
+
+#[test]
+#[cfg(feature = "cluster")]
+fn a_job_that_no_similar_command_does_gets_advice() {
+    let program = program();
+    let advice_for = |catalogue: &Catalogue, line: &str| {
+        let words = words_of(line);
+        let whole = whole(&program, catalogue, &words);
+        advice(Commands { whole: &whole, program: &program, catalogue }, &words)
+    };
+    let built_in = Catalogue::built_in();
+    assert!(advice_for(&built_in, "dashboard").unwrap().contains("`context show`"));
+    assert!(advice_for(&built_in, "fault inject latency").unwrap().contains("`experiment run`"));
+    assert_eq!(advice_for(&built_in, "fault list"), None);
+    assert_eq!(advice_for(&Catalogue::default(), "dashboard"), None, "a service has no dashboard");
 }
 
 #[test]
@@ -112,6 +145,8 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
         understood(loose).unwrap_err();
     }
     understood("actor stop stock other").unwrap_err();
+    // The name must not be taken for a field of a list.
+    understood("actor view --json stock").unwrap_err();
 }
 
 #[test]
