@@ -178,7 +178,7 @@ fn posted(labels: &Labels, alert: &Alert, ends_at_ms: i64, links: Annotations) -
     let time = |ms: i64| time_of(u32::try_from(ms / 1000).unwrap_or_default());
     let mut annotations = BTreeMap::from([
         ("summary", finding.summary.clone()),
-        ("description", format!("{}. {}", finding.evidence, finding.meaning)),
+        ("description", finding.evidence_and(&finding.meaning)),
         ("help", finding.advice.clone()),
         ("nodes", NodeName::listed(&finding.nodes)),
     ]);

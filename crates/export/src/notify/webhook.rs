@@ -107,7 +107,7 @@ fn text(alert: &Alert) -> String {
         FindingLevel::Critical => "Critical",
         FindingLevel::Warning => "Warning",
     };
-    format!("{level}: {}. {}. {}", finding.summary, finding.evidence, finding.advice)
+    format!("{level}: {}. {}", finding.summary, finding.evidence_and(&finding.advice))
 }
 
 #[cfg(test)]
@@ -129,6 +129,15 @@ mod tests {
         assert_eq!(body["text"], "Over: &lt;https://example.org|see&gt; &amp; &lt;!channel&gt;");
         assert_eq!(body["data"]["finding"]["summary"], ended.finding.summary);
         assert!(body.get("labels").is_none(), "{body}");
+    }
+
+    #[test]
+    fn a_finding_without_evidence_leaves_no_empty_sentence() {
+        let mut firing = alert(1, None);
+        firing.finding.advice = String::from("Start it.");
+        assert_eq!(text(&firing), "Critical: Node c is down. Start it.");
+        firing.finding.evidence = String::from("It is silent");
+        assert_eq!(text(&firing), "Critical: Node c is down. It is silent. Start it.");
     }
 
     #[test]

@@ -180,6 +180,13 @@ impl FindingLevel {
 }
 
 impl Finding {
+    /// Returns the evidence and then another text, as sentences. A program's own detector may leave either empty.
+    #[doc(hidden)]
+    pub fn evidence_and(&self, text: &str) -> String {
+        let separator = if self.evidence.is_empty() || text.is_empty() { "" } else { ". " };
+        format!("{}{separator}{text}", self.evidence)
+    }
+
     /// Returns a finding about this subject, without a description.
     #[doc(hidden)]
     pub fn new(code: FindingCode, level: FindingLevel, subject: &str) -> Self {
