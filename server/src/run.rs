@@ -19,6 +19,7 @@ use arsenal_core::{context::NodeParts, registry::Registry, telemetry::MetricsSou
 use arsenal_export::{AlertSource, Notifier, Otlp};
 use arsenal_http::{
     middleware::AnsweredBy,
+    probes,
     sessions::{self, Sessions},
     thread_apart::ThreadApart,
 };
@@ -249,7 +250,7 @@ pub(crate) async fn start(
         tracing::warn!("{warning}");
     }
 
-    let registry = Registry::from_linked().map_err(anyhow::Error::new)?;
+    let registry = linked_registry()?;
     tell_packages(&registry);
     let builder = equipment(NodeBuilder::new(registry.clone()));
     #[cfg(feature = "simulation")]
@@ -310,6 +311,13 @@ pub(crate) async fn start(
         _data_dir: data_dir,
         _cluster_threads: cluster_threads,
     })
+}
+
+/// Returns the operations of the program, if a node can serve them beside its probes.
+fn linked_registry() -> anyhow::Result<Registry> {
+    let registry = Registry::from_linked()?;
+    probes::check_beside(&registry)?;
+    Ok(registry)
 }
 
 fn voter_store(config: &ServeConfig, data_dir: &DataDir) -> Result<VoterStore, StartError> {

@@ -201,6 +201,15 @@ impl Registry {
         self.operations.iter().any(|spec| spec.path == path || spec.aliases.contains(&path))
     }
 
+    /// Checks that no GET operation has one of these paths, which the server answers itself.
+    ///
+    /// # Errors
+    /// All such operations, each with file and line.
+    #[doc(hidden)]
+    pub fn check_reads_are_free(&self, paths: &[&str]) -> Result<(), RegistryError> {
+        RegistryError::unless_empty(routes::taken_reads(&self.operations, paths))
+    }
+
     /// Returns the operations of each tag, sorted by tag and by name.
     pub fn by_tag(&self) -> BTreeMap<&'static str, Vec<&'static OperationSpec>> {
         let mut tags: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -242,7 +251,8 @@ impl Registry {
                     let type_name = (state.type_name)();
                     format!(
                         "{}: the program has no state `{type_name}`; add it where it starts: \
-                         `Program::new().state(…)`",
+                         `Program::new().state(…)`, or `Observer::new().state(…).start()` in \
+                         place of `observe()`",
                         error::whence(spec)
                     )
                 })

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::error::whence;
 use crate::{
     path_template::{self, Segment},
-    spec::OperationSpec,
+    spec::{Method, OperationSpec},
 };
 
 /// Paths that a node serves itself; no operation may use them.
@@ -37,6 +37,18 @@ pub(super) fn problems(operations: &[&'static OperationSpec]) -> Vec<String> {
         }
     }
     problems.extend(wildcard_conflicts(operations));
+    problems
+}
+
+/// Returns a problem for each GET operation that has one of these paths.
+pub(super) fn taken_reads(operations: &[&'static OperationSpec], paths: &[&str]) -> Vec<String> {
+    let mut problems = Vec::new();
+    for spec in operations.iter().filter(|spec| spec.method == Method::Get) {
+        for path in templates(spec).filter(|template| paths.contains(template)) {
+            problems
+                .push(format!("{}: the path `{path}` is served by Arsenal itself", whence(spec)));
+        }
+    }
     problems
 }
 

@@ -6,6 +6,7 @@ use arsenal_core::{
     answer::JSON_MEDIA_TYPE,
     error::{Code, OperationError},
     http::problem,
+    registry::{Registry, RegistryError},
 };
 use axum::{
     Router,
@@ -30,6 +31,16 @@ pub fn routes(readiness: Readiness) -> Router {
         READINESS,
         read_only(get(async move |headers: HeaderMap| answer_readiness(&readiness, &headers))),
     )
+}
+
+/// Checks that the health endpoints can be served beside the operations. The registry does not
+/// reserve their paths, because a program with a server of its own may use them.
+///
+/// # Errors
+///
+/// An operation has the route of a health endpoint.
+pub fn check_beside(registry: &Registry) -> Result<(), RegistryError> {
+    registry.check_reads_are_free(&[HEALTH, READINESS])
 }
 
 /// Refuses all methods except `GET` and `HEAD`.

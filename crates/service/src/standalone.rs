@@ -8,12 +8,16 @@ use std::{
     env,
     io::{self, IsTerminal as _, Write as _},
     net::SocketAddr,
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
 };
 
 use arsenal_access::Access;
 use arsenal_core::{
     context::{NodeParts, Services},
+    error::{Code, OperationError},
     http::{self, Direct},
     limits::RUN_CANCEL_MAX,
     local::reachable,
@@ -63,6 +67,7 @@ pub(crate) fn serve(
     };
     let (config, values) = read_config()?;
     let mut registry = registry(title, config.keeps_data, &planned)?;
+    probes::check_beside(&registry).map_err(anyhow::Error::new)?;
     if !cfg!(feature = "cli") {
         registry = registry.without_commands();
     }
@@ -102,8 +107,8 @@ async fn run(
     if own_routes.has_routes() || node.registry.has_path("/") {
         sessions = sessions.leading_to("docs/");
     }
-    // The node waits for no other node, so it is ready as soon as it answers.
-    let readiness: Readiness = Arc::new(|| Ok(()));
+    let is_stopping = Arc::new(AtomicBool::new(false));
+    let readiness = ready_until(Arc::clone(&is_stopping));
     let mut other_routes = pages(&node)
         .merge(mcp_routes(&node))
         .merge(probes::routes(Arc::clone(&readiness)))
@@ -129,6 +134,7 @@ async fn run(
         further: Vec::new(),
     };
     let leave = async {
+        is_stopping.store(true, Ordering::Relaxed);
         node.close_streams();
         // A cancelled run is dropped after `RUN_CANCEL_MAX`. But a function that blocks its thread cannot be dropped,
         // so the wait has a limit of its own.
@@ -139,6 +145,16 @@ async fn run(
     node.end_runs();
     access.finish().await;
     Ok(())
+}
+
+/// Returns the readiness of a program that waits for no other node: it is ready until it begins to stop.
+fn ready_until(is_stopping: Arc<AtomicBool>) -> Readiness {
+    Arc::new(move || {
+        if is_stopping.load(Ordering::Relaxed) {
+            return Err(OperationError::new(Code::NodeUnavailable, "this server is shutting down"));
+        }
+        Ok(())
+    })
 }
 
 /// Returns the routes for a program with its own server.

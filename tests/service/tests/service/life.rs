@@ -2,10 +2,12 @@
 
 use std::{
     fs,
-    io::{BufRead as _, BufReader},
+    io::{BufRead as _, BufReader, Write as _},
+    net::TcpStream,
     time::{Duration, Instant},
 };
 
+use arsenal_test_support::reserved_port;
 use rustix::process::Signal;
 use serde_json::json;
 
@@ -106,5 +108,32 @@ fn a_stop_ends_streams_and_runs_in_order() {
     let events: Vec<String> = BufReader::new(stream).lines().map_while(Result::ok).collect();
     let last = events.iter().rfind(|line| line.starts_with("data:")).unwrap();
     assert!(last.contains("this server is shutting down") && !last.contains("node"), "{last}");
+    assert_eq!(shop.process.wait().unwrap().code(), Some(0));
+}
+
+#[test]
+fn the_address_for_probes_is_not_ready_while_the_last_requests_finish() {
+    let home = tempfile::tempdir().unwrap();
+    let probes = format!("127.0.0.1:{}", reserved_port());
+    let mut shop = Shop::start(home.path(), &["serve", "--probes", &probes]);
+    // The program waits for the body of this request, and so does not end at once.
+    let mut unfinished = TcpStream::connect(shop.address.trim_start_matches("http://")).unwrap();
+    let head = format!(
+        "POST /api/v1/items HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer {}\r\n\
+         Content-Type: application/json\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n",
+        shop.token
+    );
+    unfinished.write_all(head.as_bytes()).unwrap();
+    let first_line = BufReader::new(&unfinished).lines().next().unwrap().unwrap();
+    assert_eq!(first_line, "HTTP/1.1 100 Continue");
+
+    shop.address = format!("http://{probes}");
+    let readiness = || shop.send("GET", "/readyz", &[], None).status().as_u16();
+    assert_eq!(readiness(), 200);
+    shop.signal(Signal::TERM);
+    // If the answer never changes, a request fails once the program has ended.
+    let changed = std::iter::repeat_with(readiness).find(|status| *status != 200);
+    assert_eq!(changed, Some(503));
+    drop(unfinished);
     assert_eq!(shop.process.wait().unwrap().code(), Some(0));
 }
