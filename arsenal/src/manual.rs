@@ -28,6 +28,7 @@ pages! {
     Embedding: "docs/embedding.md",
     Health: "docs/health.md",
     Logs: "docs/logs.md",
+    Monitoring: "docs/monitoring.md",
     NamesAndSupervision: "docs/names-and-supervision.md",
     Experiments: "docs/experiments.md",
     Profiles: "docs/profiles.md",
