@@ -120,6 +120,8 @@ async fn run(
     else {
         return Ok(());
     };
+    // Not in `start`: an embedded node serves no probes.
+    probes::check_beside(&started.node.parts().registry).map_err(anyhow::Error::new)?;
     if let Some(otlp) = otlp {
         otlp.measure(
             started.node.runtime().monitor_handle(),
@@ -250,7 +252,7 @@ pub(crate) async fn start(
         tracing::warn!("{warning}");
     }
 
-    let registry = linked_registry()?;
+    let registry = Registry::from_linked().map_err(anyhow::Error::new)?;
     tell_packages(&registry);
     let builder = equipment(NodeBuilder::new(registry.clone()));
     #[cfg(feature = "simulation")]
@@ -311,13 +313,6 @@ pub(crate) async fn start(
         _data_dir: data_dir,
         _cluster_threads: cluster_threads,
     })
-}
-
-/// Returns the operations of the program, if a node can serve them beside its probes.
-fn linked_registry() -> anyhow::Result<Registry> {
-    let registry = Registry::from_linked()?;
-    probes::check_beside(&registry)?;
-    Ok(registry)
 }
 
 fn voter_store(config: &ServeConfig, data_dir: &DataDir) -> Result<VoterStore, StartError> {

@@ -70,6 +70,9 @@ impl Guest {
         };
         let tokens = read_tokens(&config.service)?;
         let registry = registry(&config.service)?;
+        if config.served_by == ServedBy::Arsenal {
+            probes::check_beside(&registry).map_err(anyhow::Error::new)?;
+        }
         let opened = planned.open(|| Ok(config.service.data_dir.clone())).await?;
         let node =
             start_node(registry, opened.equipment, &config, program_runtime, listener.as_ref())
