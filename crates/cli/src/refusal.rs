@@ -2,6 +2,7 @@
 
 use std::{path::Path, process::ExitCode};
 
+use arsenal_core::registry::DASHBOARD_PATH;
 use clap::{
     Command,
     error::{ContextKind, ContextValue, ErrorKind},
@@ -29,7 +30,7 @@ pub(crate) fn print(
         {
             print_examples(program, catalogue, words);
             print_verbs_if_missing(program, catalogue, words);
-            print_advice(program, catalogue, words);
+            print_advice(program, catalogue, words, error);
         }
         hint_at_file_flag(catalogue, words, error);
         return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(Exit::Usage as u8));
@@ -44,8 +45,11 @@ pub(crate) fn print(
         return ExitCode::SUCCESS;
     }
     let commands = guess::Commands { whole: &whole, program, catalogue };
+    if guess::asks_for_dashboard(commands, words) {
+        return print_dashboard_address(words);
+    }
     say(format_args!("{}", guess::refusal(commands, words)));
-    print_advice(program, catalogue, words);
+    print_advice(program, catalogue, words, error);
     hint_at_server(words);
     ExitCode::from(Exit::Usage as u8)
 }
@@ -62,12 +66,30 @@ pub(crate) fn print_examples(program: &Command, catalogue: &Catalogue, words: &[
 }
 
 /// Says how the job is done that the words seem to ask for.
-fn print_advice(program: &Command, catalogue: &Catalogue, words: &[String]) {
+fn print_advice(program: &Command, catalogue: &Catalogue, words: &[String], error: &clap::Error) {
     let whole = whole(program, catalogue, words);
     let commands = guess::Commands { whole: &whole, program, catalogue };
     if let Some(advice) = guess::advice(commands, words) {
         say(format_args!("\n{advice}"));
+    } else if error.kind() == ErrorKind::UnknownArgument
+        && let Some((command, _)) = commands.named_exactly(words)
+        && let Some(parameters) = guess::parameters_of(command)
+    {
+        say(format_args!("\n{parameters}"));
     }
+}
+
+/// Prints the address of the dashboard of the server that commands would ask.
+fn print_dashboard_address(words: &[String]) -> ExitCode {
+    let printed = server_flags(words).place_without_token().and_then(|place| {
+        say(format_args!("Open the dashboard in a browser:"));
+        // A program may have a page of its own at `/`.
+        let server = place.server.trim_end_matches('/');
+        write(&format!("{server}{DASHBOARD_PATH}\n"), &Screen::default())
+    });
+    let Err(failure) = printed else { return ExitCode::SUCCESS };
+    say(format_args!("{failure}"));
+    ExitCode::from(Exit::Usage as u8)
 }
 
 /// Lists the commands of a group that was typed with flags, but without a verb.

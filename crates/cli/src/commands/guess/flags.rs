@@ -7,13 +7,14 @@ use clap::{Arg, Command, builder::PossibleValue};
 
 use super::{Commands, is_looking};
 use crate::{
-    catalogue::{Kind, Operation, Parameter, Place},
+    catalogue::{Catalogue, Kind, Operation, Parameter, Place},
     commands::{flag, typed_operation},
 };
 
 /// Guessed flags with the words that may replace them. The first replacement that a command takes wins.
 const FLAGS: &[(&str, &[&str])] = &[
     ("--all-namespaces", &["--all"]),
+    ("--comment", &["--note", "--reason"]),
     ("--confirm", &["--yes"]),
     ("--duration", &["--ttl"]),
     ("--expires", &["--ttl"]),
@@ -28,8 +29,10 @@ const FLAGS: &[(&str, &[&str])] = &[
     ("--json", &["--output=json"]),
     ("--limit", &["--replay"]),
     ("--lines", &["--limit", "--replay"]),
+    ("--message", &["--note", "--reason"]),
     ("--nodes", &["--between"]),
     ("--read-only", &["--role=read"]),
+    ("--reason", &["--note"]),
     ("--replicas", &["--count"]),
     ("--search", &["--text"]),
     ("--selector", &["--label"]),
@@ -42,6 +45,7 @@ const FLAGS: &[(&str, &[&str])] = &[
     ("-A", &["--all"]),
     ("-L", &["--limit"]),
     ("-l", &["--label"]),
+    ("-m", &["--note", "--reason"]),
 ];
 
 /// Guessed switches that ask a read for what it does anyway.
@@ -52,6 +56,27 @@ const CHOICES: [(&str, &str); 1] = [("cpu", "busy")];
 
 /// Operations with a word after their command that only repeats what they do.
 const NEEDLESS_WORDS: [(&str, &str); 2] = [("fault.create", "cut"), ("fault.create", "partition")];
+
+/// What Kubernetes and others call the role `read`.
+const READING_ROLES: [&str; 5] = ["read-only", "reader", "readonly", "view", "viewer"];
+
+/// Returns the command line with the role `read` in place of another name for it, which the server would refuse.
+pub(crate) fn with_known_role(catalogue: &Catalogue, words: &[String]) -> Option<Vec<String>> {
+    let is_guessed_role = |index: &usize| {
+        let value = words.get(*index).and_then(|word| match word.split_once('=') {
+            Some((flag, value)) => (flag == "--role").then_some(value),
+            None => (words.get(index - 1)? == "--role").then_some(word.as_str()),
+        });
+        value.is_some_and(|value| READING_ROLES.contains(&value))
+    };
+    let index = (1..words.len()).find(is_guessed_role)?;
+    typed_operation(catalogue, words)
+        .filter(|operation| operation.is_built_in() && operation.name == "token.create")?;
+    let mut corrected = words.to_vec();
+    let word = corrected.get_mut(index)?;
+    *word = String::from(if word.contains('=') { "--role=read" } else { "read" });
+    Some(corrected)
+}
 
 /// Returns the command line without the argument that clap does not know, if its meaning is clear.
 pub(super) fn corrected(
@@ -128,6 +153,10 @@ fn with_known_flag(command: &Command, words: &[String], guessed: &str) -> Option
         Some((*replacement, arg))
     };
     let (replacement, arg) = replacements.iter().find_map(with_its_flag)?;
+    // An old name may mislead, and the question says so: `node drain` is not what it is in kubectl.
+    if replacement == "--yes" && command.is_hide_set() {
+        return None;
+    }
     let is_guessed = |word: &String| word.split('=').next() == Some(guessed);
     let index = words.iter().position(is_guessed)?;
     let mut corrected = words.to_vec();
@@ -202,7 +231,6 @@ fn with_flag_for_values(
         [only] => only,
         // The one value of a search is its text.
         [] if operation.name == "log.search" => details.parameter("text")?,
-        [] if details.effect() == Effect::Reads => details.parameter("name")?,
         several => several.iter().find(|parameter| parameter.name == "name")?,
     };
     if values.len() > 1 && !matches!(parameter.kind, Kind::List(_)) {

@@ -15,7 +15,10 @@ use clap::{
     error::{ContextKind, ContextValue, ErrorKind},
 };
 
-pub(crate) use self::suggestions::{advice, refusal, verbs_of};
+pub(crate) use self::{
+    flags::with_known_role,
+    suggestions::{advice, asks_for_dashboard, parameters_of, refusal, verbs_of},
+};
 use crate::{
     catalogue::{Catalogue, Operation, Place},
     help,

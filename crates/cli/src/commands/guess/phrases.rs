@@ -24,7 +24,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor events", "actor history"),
     ("actor mailbox", "actor show"),
     ("actor move", "child move"),
-    ("actor restarts", "actor failures"),
+    ("actor restarts", "actor failures --name VALUE"),
     ("actor stats", "actor show"),
     ("actor top", "health top"),
     ("actor tree", "supervisor trees"),
@@ -48,6 +48,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("config set-context", "context set"),
     ("config use-context", "context use"),
     ("config view", "context show"),
+    ("context add", "context set"),
     ("context current", "context show"),
     ("context switch", "context use"),
     ("event get", EVENTS),
@@ -105,6 +106,9 @@ const OF_ACTORS: [(&str, &str); 4] = [
     ("trace", "actor trace"),
 ];
 
+/// Words that follow such a verb without being a name, beside the words of commands and their synonyms.
+const NO_NAMES: [&str; 4] = ["all", "clear", "off", "on"];
+
 /// The flags that turn a search in the log into a stream.
 const FOLLOW_FLAGS: [&str; 2] = ["-f", "--follow"];
 
@@ -128,8 +132,22 @@ pub(super) fn translated(commands: Commands<'_>, typed: &Typed) -> Option<Vec<St
     PHRASES.iter().find_map(|(phrase, command)| {
         let length = phrase.split(' ').count();
         let fits = length > exact_length && begins_with(commands, typed, phrase);
-        (fits && is_arsenals(commands, command)).then(|| filled(command, typed, length))
+        let is_meant =
+            fits && is_arsenals(commands, command) && !names_own_group(commands, typed, length);
+        is_meant.then(|| filled(command, typed, length))
     })
+}
+
+/// Returns true if one of the first typed words is a group that only the program has, as `tree` may be in `get tree 5`.
+fn names_own_group(commands: Commands<'_>, typed: &Typed, word_count: usize) -> bool {
+    let is_own_group = |word: String| {
+        let Some(group) = meant_below(commands.whole, &word) else { return false };
+        let operations = commands.catalogue.operations();
+        let mut members =
+            operations.filter(|member| member.command.group == group.get_name()).peekable();
+        members.peek().is_some() && !members.any(Operation::is_built_in)
+    };
+    (0..word_count).filter_map(|index| typed.name(index)).any(is_own_group)
 }
 
 /// Returns the command line for a verb that is followed by nothing but the name of an actor.
@@ -143,7 +161,8 @@ pub(super) fn for_actor(commands: Commands<'_>, typed: &Typed) -> Option<Vec<Str
     let is_synonym = |word: &String| SYNONYMS.iter().any(|set| set.contains(&word.as_str()));
     let is_command_word =
         meant_below(commands.whole, &name).is_some() || meanings(&name).iter().any(is_synonym);
-    (!is_command_word && is_arsenals(commands, command)).then(|| typed.with_command(command, 1))
+    let is_name = !is_command_word && !NO_NAMES.contains(&name.as_str());
+    (is_name && is_arsenals(commands, command)).then(|| typed.with_command(command, 1))
 }
 
 /// Returns true if the typed words begin with a phrase.

@@ -81,7 +81,7 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("actor mailbox stock", "actor show stock"),
         ("inspect stock", "actor show stock"),
         ("trace stock --duration 5s", "actor trace stock --duration 5s"),
-        ("actor restarts stock.0", "actor failures --name=stock.0"),
+        ("actor restarts stock.0", "actor failures --name stock.0"),
         ("top actors --sort-by mailbox", "health top --by mailbox_depth"),
         ("get actors --sort-by=.cpu", "actor list --sort busy"),
         ("top node a", "health metrics --node a"),
@@ -90,6 +90,9 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("audit log --since 1h", "audit list --since 1h"),
         ("audit --limit 10", "audit list --limit 10"),
         ("profile cpu --node a", "profile create --kind cpu --nodes a"),
+        ("token create ci --role viewer --expires 1h", "token create ci --role read --ttl 1h"),
+        ("token create viewer --role=view", "token create viewer --role=read"),
+        ("alert ack x -m mine", "alert acknowledge x --note mine"),
         ("drain c --force", "supervisor drain c --yes"),
         ("fault inject partition --nodes a,b", "fault inject --between a,b"),
     ] {
@@ -127,10 +130,30 @@ fn a_job_that_no_similar_command_does_gets_advice() {
         advice(Commands { whole: &whole, program: &program, catalogue }, &words)
     };
     let built_in = Catalogue::built_in();
-    assert!(advice_for(&built_in, "dashboard").unwrap().contains("`context show`"));
+    assert!(advice_for(&built_in, "actor list --jq .").unwrap().contains("`--columns`"));
     assert!(advice_for(&built_in, "fault inject latency").unwrap().contains("`experiment run`"));
     assert_eq!(advice_for(&built_in, "fault list"), None);
-    assert_eq!(advice_for(&Catalogue::default(), "dashboard"), None, "a service has no dashboard");
+    assert_eq!(advice_for(&Catalogue::default(), "cordon b"), None, "a service has no nodes");
+}
+
+#[test]
+fn only_a_program_with_a_dashboard_is_asked_for_it() {
+    let program = program();
+    let asks = |catalogue: &Catalogue, line: &str| {
+        let words = words_of(line);
+        let whole = whole(&program, catalogue, &words);
+        asks_for_dashboard(Commands { whole: &whole, program: &program, catalogue }, &words)
+    };
+    assert!(asks(&Catalogue::built_in(), "open dashboard --no-browser"));
+    assert!(!asks(&Catalogue::built_in(), "open door"));
+    assert!(!asks(&Catalogue::default(), "dashboard"));
+}
+
+#[test]
+fn a_group_of_the_program_comes_before_a_phrase() {
+    let own = Operation::served("tree.list".into(), String::new(), Details::default());
+    let catalogue = Catalogue::built_in().overlaid(vec![own]);
+    assert_eq!(understood_with(&catalogue, "get tree").unwrap(), "tree list");
 }
 
 #[test]
@@ -145,6 +168,9 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
         understood(loose).unwrap_err();
     }
     understood("actor stop stock other").unwrap_err();
+    for unclear in ["node drain c --force", "child list failed", "trace off"] {
+        understood(unclear).unwrap_err();
+    }
     // The name must not be taken for a field of a list.
     understood("actor view --json stock").unwrap_err();
 }

@@ -67,10 +67,15 @@ pub(crate) fn parse_or_guess(
         return parsed;
     }
     for _ in 0..CORRECTIONS_MAX {
-        let Err(error) = &parsed.outcome else { break };
-        let whole = whole(program, catalogue, &parsed.words);
-        let commands = guess::Commands { whole: &whole, program, catalogue };
-        let Some(words) = guess::corrected(commands, &parsed.words, error) else { break };
+        let corrected = match &parsed.outcome {
+            Ok(_) => guess::with_known_role(catalogue, &parsed.words),
+            Err(error) => {
+                let whole = whole(program, catalogue, &parsed.words);
+                let commands = guess::Commands { whole: &whole, program, catalogue };
+                guess::corrected(commands, &parsed.words, error)
+            }
+        };
+        let Some(words) = corrected else { break };
         arguments.truncate(1);
         arguments.extend(words.into_iter().map(OsString::from));
         parsed = Parsed { is_guessed: true, ..parse(program, catalogue, &arguments) };
