@@ -111,11 +111,13 @@ async fn parsed(program: &Command, arguments: Vec<OsString>) -> (Catalogue, Pars
     }
     let mut catalogue = Catalogue::linked().overlaid(served);
     let as_typed = commands::parse(program, &catalogue, &arguments);
+    let would_run =
+        as_typed.outcome.is_ok() && commands::guess::with_known_role(&catalogue, &words).is_none();
     match client {
         Some(client) if is_outdated(program, &catalogue, &as_typed.outcome) => {
             catalogue = Catalogue::linked().overlaid(asked_again(&client).await);
         }
-        _ if as_typed.outcome.is_ok() => return (catalogue, as_typed),
+        _ if would_run => return (catalogue, as_typed),
         _ => {}
     }
     // A guess comes last, so that it never takes the words of an operation that the server has.

@@ -106,6 +106,15 @@ fn no_command_loses_a_token_and_no_dry_run_approves_a_wrong_name() {
     dry_runs::agree_with_real_calls(admin);
 }
 
+#[test]
+fn a_command_takes_the_role_viewer_for_read() {
+    let cluster = Cluster::start(1);
+    let created = command(&cluster, "token create ci --role viewer -o json").output().unwrap();
+    assert!(created.status.success(), "{created:?}");
+    let printed = String::from_utf8(created.stdout).unwrap();
+    assert!(printed.contains(r#""role": "read""#), "{printed}");
+}
+
 /// Checks commands whose variable for the token is set but empty.
 fn an_empty_variable_gives_no_rights(cluster: &Cluster) {
     for (variable, value) in [("ARSENAL_TOKEN", " "), ("ARSENAL_TOKEN_FILE", "")] {
