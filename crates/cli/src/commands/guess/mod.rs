@@ -3,11 +3,14 @@
 //! People bring their habits from kubectl, gh and docker: `get nodes`, `describe actor stock`, `logs -f`, `--json`. A guess is
 //! run only if it leads to exactly one command. Otherwise [`refusal`] names the commands that may be meant.
 
+mod advice;
+mod arguments;
 mod flags;
 mod phrases;
 mod suggestions;
 #[cfg(test)]
 mod tests;
+mod values;
 
 use arsenal_core::{effect::Effect, vocabulary::meanings};
 use clap::{
@@ -16,8 +19,9 @@ use clap::{
 };
 
 pub(crate) use self::{
-    flags::with_known_role,
-    suggestions::{advice, asks_for_dashboard, parameters_of, refusal, verbs_of},
+    advice::{advice, asks_for_dashboard, parameters_of},
+    suggestions::{refusal, verbs_of},
+    values::with_known_role,
 };
 use crate::{
     catalogue::{Catalogue, Operation, Place},
@@ -89,7 +93,7 @@ pub(crate) fn corrected(
     let Some(ContextValue::String(argument)) = error.get(ContextKind::InvalidArg) else {
         return None;
     };
-    flags::corrected(commands, words, argument)
+    arguments::corrected(commands, words, argument)
 }
 
 /// Says which command a guess runs. The values are left out, because they may be secret.

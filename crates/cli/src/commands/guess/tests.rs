@@ -192,7 +192,8 @@ fn the_tables_name_only_commands_that_exist() {
     let program = program();
     let whole = whole(&program, &catalogue, &[]);
     let commands = Commands { whole: &whole, program: &program, catalogue: &catalogue };
-    for command in phrases::commands_of_phrases().chain(suggestions::commands_of_tables()) {
+    let named = phrases::commands_of_phrases().chain(suggestions::commands_of_tables());
+    for command in named.chain(advice::needed_commands()) {
         let exists = commands.named_exactly(&words_of(command)).is_some();
         assert!(exists || command == "--version", "{command}");
     }
