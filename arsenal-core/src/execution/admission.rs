@@ -80,8 +80,10 @@ impl Admission {
                 RateScope::Address => String::from("for each address"),
             };
             let Rate { count, per } = rate;
-            let detail =
-                format!("`{}` may start at most {count} times in {per:?} {scope}", spec.name);
+            let detail = format!(
+                "`{}` has reached its rate of {count} starts in {per:?} {scope}",
+                spec.name
+            );
             OperationError::new(Code::RateLimited, detail).retry_after(wait)
         })
     }

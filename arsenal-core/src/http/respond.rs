@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use http::{
     HeaderMap, HeaderName, HeaderValue, StatusCode,
-    header::{CONTENT_LENGTH, CONTENT_TYPE, WWW_AUTHENTICATE},
+    header::{CONTENT_LENGTH, CONTENT_TYPE, VARY, WWW_AUTHENTICATE},
 };
 
 use super::{accept, events};
@@ -110,6 +110,9 @@ impl Responder {
             Err(error) => self.failure(spec, &error),
         };
         announce_end(spec, &mut response);
+        if spec.versions.since.is_some() || spec.versions.until.is_some() {
+            vary_by_version(&mut response);
+        }
         response
     }
 
@@ -345,4 +348,10 @@ fn announce_end(spec: &OperationSpec, response: &mut Response) {
     if let Some(date) = spec.sunset {
         response.headers_mut().insert(headers::SUNSET, HeaderValue::from_static(date.http));
     }
+}
+
+/// Keeps a cache from giving a response to a client of another version of the API.
+#[cold]
+fn vary_by_version(response: &mut Response) {
+    response.headers_mut().append(VARY, HeaderValue::from(headers::API_VERSION));
 }

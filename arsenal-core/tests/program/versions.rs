@@ -103,6 +103,17 @@ async fn a_request_gets_the_operation_of_the_version_that_it_means() {
 }
 
 #[tokio::test]
+async fn caches_are_told_which_responses_depend_on_the_version() {
+    let by_version = Some("arsenal-api-version");
+    for (uri, expected) in [("/things", by_version), ("/episode", by_version), ("/always", None)] {
+        let request = Request::get(uri).extension(Principal::new("tester", Role::Admin));
+        let response = app(linked()).oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
+        let vary = response.headers().get("vary").map(|value| value.to_str().unwrap());
+        assert_eq!(vary, expected, "{uri}");
+    }
+}
+
+#[tokio::test]
 async fn what_a_version_has_not_yet_is_not_found_and_what_it_has_no_more_is_gone() {
     for version in [None, Some("2.0"), Some("1.9")] {
         let (status, problem) = get("/episode", version).await;
