@@ -56,13 +56,14 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
     let (catalogue, parsed) = runtime.block_on(parsed(program, reordered(arguments)));
     let matches = match parsed.outcome {
         Ok(matches) => matches,
-        Err(error) => return refusal::print(program, &catalogue, &parsed.words, &error),
+        Err(error) => return refusal::print(program, &catalogue, &parsed.words, error),
     };
     let explain = |failure| explain_missing_token(failure, arguments);
     let code = match chosen(program, &catalogue, &matches) {
         Some((operation, matches)) => {
             if parsed.is_guessed && io::stderr().is_terminal() {
-                say(format_args!("{}", commands::guess::note(operation, &parsed.words)));
+                let typed = words_after_program(arguments);
+                say(format_args!("{}", commands::guess::note(operation, &typed, &parsed.words)));
             }
             let running = commands::run_operation(program, &catalogue, operation, matches);
             let done = runtime.block_on(running);
@@ -112,7 +113,7 @@ async fn parsed(program: &Command, arguments: Vec<OsString>) -> (Catalogue, Pars
     let mut catalogue = Catalogue::linked().overlaid(served);
     let as_typed = commands::parse(program, &catalogue, &arguments);
     let would_run =
-        as_typed.outcome.is_ok() && commands::guess::with_known_role(&catalogue, &words).is_none();
+        as_typed.outcome.is_ok() && commands::guess::with_known_value(&catalogue, &words).is_none();
     match client {
         Some(client) if is_outdated(program, &catalogue, &as_typed.outcome) => {
             catalogue = Catalogue::linked().overlaid(asked_again(&client).await);

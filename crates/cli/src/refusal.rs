@@ -2,7 +2,7 @@
 
 use std::{path::Path, process::ExitCode};
 
-use arsenal_core::registry::DASHBOARD_PATH;
+use arsenal_core::{nearest::text_distance, registry::DASHBOARD_PATH};
 use clap::{
     Command,
     error::{ContextKind, ContextValue, ErrorKind},
@@ -10,7 +10,11 @@ use clap::{
 
 use crate::{
     catalogue::Catalogue,
-    commands::{self, guess, server_flags, whole},
+    commands::{
+        self,
+        guess::{self, LETTERS_PER_TYPO},
+        server_flags, whole,
+    },
     error::Exit,
     help,
     output::{Screen, say, write},
@@ -21,8 +25,9 @@ pub(crate) fn print(
     program: &Command,
     catalogue: &Catalogue,
     words: &[String],
-    error: &clap::Error,
+    error: clap::Error,
 ) -> ExitCode {
+    let error = &without_misleading_tips(error);
     if error.kind() != ErrorKind::InvalidSubcommand {
         // Help is an error in `clap`, too. If printing fails, only the exit code remains.
         drop(error.print());
@@ -54,6 +59,39 @@ pub(crate) fn print(
     ExitCode::from(Exit::Usage as u8)
 }
 
+/// Removes the tips of clap about an unknown long flag that lead astray: to pass the flag as a value, or to take a flag that only shares some letters.
+fn without_misleading_tips(mut error: clap::Error) -> clap::Error {
+    let Some(ContextValue::String(unknown)) = error.get(ContextKind::InvalidArg) else {
+        return error;
+    };
+    if error.kind() != ErrorKind::UnknownArgument || !unknown.starts_with("--") {
+        return error;
+    }
+    let is_far_fetched = matches!(
+        error.get(ContextKind::SuggestedArg),
+        Some(ContextValue::String(suggested)) if !may_be_meant(unknown, suggested)
+    );
+    if is_far_fetched {
+        error.remove(ContextKind::SuggestedArg);
+        // clap has written the suggested flag into this line.
+        error.remove(ContextKind::Usage);
+    }
+    error.remove(ContextKind::Suggested);
+    error
+}
+
+/// Returns true if a typed flag is a known one with a typo, or if the name of one is a part of the other.
+fn may_be_meant(typed: &str, known: &str) -> bool {
+    let typed = typed.trim_start_matches('-');
+    let known = known.trim_start_matches('-');
+    let typos_max = (typed.len() / LETTERS_PER_TYPO).max(1);
+    let has_typo = text_distance(typed, known).is_some_and(|typos| typos <= typos_max);
+    // Two swapped letters count as two typos, which is too many for a short name.
+    let has_same_letters =
+        typed.len() == known.len() && known.chars().all(|letter| typed.contains(letter));
+    has_typo || has_same_letters || known.contains(typed) || typed.contains(known)
+}
+
 /// Prints the examples of the command that the words name.
 pub(crate) fn print_examples(program: &Command, catalogue: &Catalogue, words: &[String]) {
     let whole = whole(program, catalogue, words);
@@ -71,6 +109,10 @@ fn print_advice(program: &Command, catalogue: &Catalogue, words: &[String], erro
     let commands = guess::Commands { whole: &whole, program, catalogue };
     if let Some(advice) = guess::advice(commands, words) {
         say(format_args!("\n{advice}"));
+    } else if let Some(ContextValue::String(unknown)) = error.get(ContextKind::InvalidArg)
+        && let Some(sentence) = guess::other_command(commands, words, unknown)
+    {
+        say(format_args!("\n{sentence}"));
     } else if error.kind() == ErrorKind::UnknownArgument
         && let Some((command, _)) = commands.named_exactly(words)
         && let Some(parameters) = guess::parameters_of(command)
@@ -128,5 +170,36 @@ fn hint_at_file_flag(catalogue: &Catalogue, words: &[String], error: &clap::Erro
     let takes_file = operation.is_some_and(|operation| operation.details().has_body());
     if let Some(file) = file.filter(|_| error.kind() == ErrorKind::UnknownArgument && takes_file) {
         say(format_args!("\nTo take the values from a file, write `-f {file}`."));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Arg;
+
+    use super::*;
+
+    #[test]
+    fn a_tip_names_only_a_flag_that_may_be_meant() {
+        let message_for = |flag: &str| {
+            let known = ["save", "limit", "no-headers"].map(|name| Arg::new(name).long(name));
+            let command = Command::new("list").arg(Arg::new("name")).args(known);
+            let error = command.try_get_matches_from(["list", flag]).unwrap_err();
+            without_misleading_tips(error).to_string()
+        };
+        for (typed, meant) in
+            [("--limt", "--limit"), ("--limti", "--limit"), ("--no-head", "--no-headers")]
+        {
+            let message = message_for(typed);
+            assert!(
+                message.contains(&format!("a similar argument exists: '{meant}'")),
+                "{message}"
+            );
+        }
+        for unlike in ["--state", "--ignore-daemonsets", "--grace-period"] {
+            let message = message_for(unlike);
+            assert!(message.contains(unlike) && !message.contains("tip"), "{message}");
+            assert!(!message.contains("--save"), "{message}");
+        }
     }
 }

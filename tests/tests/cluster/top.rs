@@ -93,6 +93,26 @@ fn a_restart_asks_at_a_terminal_and_not_in_a_script() {
 }
 
 #[test]
+fn a_backup_at_a_terminal_says_how_to_save_it() {
+    if Command::new("tmux").arg("-V").output().is_err() {
+        skip("the hint after a backup", "tmux");
+        return;
+    }
+    let cluster = Cluster::start(1);
+    let in_script = command(&cluster, "backup create").output().unwrap();
+    assert!(in_script.status.success(), "{in_script:?}");
+    assert!(!String::from_utf8_lossy(&in_script.stderr).contains("> FILE"), "{in_script:?}");
+
+    let node = cluster.node("a");
+    let variables =
+        format!("ARSENAL_SERVER=http://{} ARSENAL_TOKEN={}", node.address(), node.token());
+    let terminal = Terminal::open("backup");
+    terminal.types(&format!("clear; {variables} {PROGRAM} backup create --no-pager"));
+    terminal.presses("Enter");
+    terminal.shows("to save it, append `> FILE`");
+}
+
+#[test]
 fn one_page_is_printed_for_the_address_of_the_dashboard_and_its_reader_may_leave() {
     let cluster = Cluster::start(1);
     let top = |path: &str| {

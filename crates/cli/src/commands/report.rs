@@ -1,12 +1,15 @@
 //! Reports what a printed answer lacks, and fails if the operation did not do its whole job.
 
+use std::io::{self, IsTerminal as _};
+
 use arsenal_client::About;
 use arsenal_core::{answer::Shortfall, effect::Effect, schema::SchemaView};
 
 use super::{call::Call, pages, size::is_from_cluster};
 use crate::{
+    catalogue::is_document,
     error::{Exit, Failure},
-    output::{Tree, cell, is_empty, nothing_found, say},
+    output::{Format, Tree, cell, is_empty, nothing_found, say},
 };
 
 /// Number of levels of objects and lists that are searched for fields that report unfinished work.
@@ -22,7 +25,7 @@ struct Unfinished {
     line: String,
 }
 
-/// Says on standard error what a printed answer lacks: fresh data, further pages, or any items.
+/// Says on standard error what a printed answer lacks: fresh data, further pages, a file, or any items.
 ///
 /// # Errors
 ///
@@ -43,6 +46,9 @@ pub(super) fn report(
         let hint = if has_pages { "; `--all` shows the rest" } else { "" };
         say(format_args!("{shown_count}{of_total} shown{hint}"));
     }
+    if is_unsaved_document(call, schema) {
+        say(format_args!("this was only printed; to save it, append `> FILE` to the command"));
+    }
     if is_empty(answer) {
         match call.details.effect() {
             Effect::Reads => say(format_args!("{}", nothing_found(&call.operation.name))),
@@ -52,6 +58,14 @@ pub(super) fn report(
         }
     }
     shortfall(call, answer, schema, about)
+}
+
+/// Returns true if a document such as a backup has gone to a terminal. A change is not to be repeated for its answer.
+fn is_unsaved_document(call: &Call<'_>, schema: &SchemaView<'_>) -> bool {
+    is_document(schema)
+        && call.details.effect() == Effect::Reads
+        && call.flags.output.output == Format::Json
+        && io::stdout().is_terminal()
 }
 
 /// Fails if nodes did not answer, or a field of the answer reports unfinished work.

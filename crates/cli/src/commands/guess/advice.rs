@@ -62,6 +62,21 @@ pub(crate) fn advice(commands: Commands<'_>, words: &[String]) -> Option<&'stati
     ADVICE.iter().find(applies).map(|advice| advice.sentence)
 }
 
+/// Returns the sentence for an unknown argument that is another verb of the same group, as `state` is in `actor show stock state`.
+pub(crate) fn other_command(
+    commands: Commands<'_>,
+    words: &[String],
+    unknown: &str,
+) -> Option<String> {
+    let (typed, _) = commands.named_exactly(words)?;
+    let group = words.first()?;
+    let (other, _) = commands.named_exactly(&[group.clone(), unknown.to_owned()])?;
+    let program = commands.whole.get_name();
+    let verb = other.get_name();
+    (verb != typed.get_name())
+        .then(|| format!("`{program} {group} {verb}` is a command of its own."))
+}
+
 /// Returns true if words that are no command ask for the dashboard, and the program has one.
 pub(crate) fn asks_for_dashboard(commands: Commands<'_>, words: &[String]) -> bool {
     let names = Typed::of(words).names;

@@ -13,6 +13,9 @@ use crate::{
 /// Guessed switches that ask a read for what it does anyway.
 const NEEDLESS_FLAGS: [&str; 4] = ["--all-namespaces", "--all-nodes", "--timestamps", "-A"];
 
+/// Switches of `kubectl drain` that a drain here has no use for.
+const NEEDLESS_IN_DRAIN: [&str; 2] = ["--delete-emptydir-data", "--ignore-daemonsets"];
+
 /// Operations with a word after their command that only repeats what they do.
 const NEEDLESS_WORDS: [(&str, &str); 2] = [("fault.create", "cut"), ("fault.create", "partition")];
 
@@ -70,6 +73,7 @@ fn without_needless(
     let index = words.iter().rposition(|word| word == unknown)?;
     let is_read = operation.details().effect() == Effect::Reads;
     let is_needless = (is_read && NEEDLESS_FLAGS.contains(&unknown))
+        || (operation.name == "supervisor.drain" && NEEDLESS_IN_DRAIN.contains(&unknown))
         || (index == name_length && NEEDLESS_WORDS.contains(&(operation.name.as_str(), unknown)));
     let mut corrected = words.to_vec();
     corrected.remove(index);

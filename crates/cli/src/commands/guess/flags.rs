@@ -89,6 +89,12 @@ fn are_fields(word: &str) -> bool {
     !word.starts_with('-') && (word.contains(',') || ["id", "name", "status"].contains(&word))
 }
 
+/// Returns true if a guess has left out the fields that were typed after `--json`.
+pub(super) fn has_dropped_fields(typed: &[String], understood: &[String]) -> bool {
+    let Some(next) = typed.iter().skip_while(|word| *word != "--json").nth(1) else { return false };
+    !next.starts_with('-') && !understood.contains(next)
+}
+
 /// Returns the only choice of a flag that a value can mean. kubectl begins such a value with a full stop.
 fn meant_choice(arg: &Arg, value: &str) -> Option<String> {
     if !arg.get_action().takes_values() {

@@ -19,9 +19,9 @@ use clap::{
 };
 
 pub(crate) use self::{
-    advice::{advice, asks_for_dashboard, parameters_of},
-    suggestions::{refusal, verbs_of},
-    values::with_known_role,
+    advice::{advice, asks_for_dashboard, other_command, parameters_of},
+    suggestions::{LETTERS_PER_TYPO, refusal, verbs_of},
+    values::with_known_value,
 };
 use crate::{
     catalogue::{Catalogue, Operation, Place},
@@ -96,11 +96,16 @@ pub(crate) fn corrected(
     arguments::corrected(commands, words, argument)
 }
 
-/// Says which command a guess runs. The values are left out, because they may be secret.
-pub(crate) fn note(operation: &Operation, words: &[String]) -> String {
+/// Says which command a guess runs, and what it does differently. The values are left out, because they may be secret.
+pub(crate) fn note(operation: &Operation, typed: &[String], understood: &[String]) -> String {
     let command = &operation.command;
+    if flags::has_dropped_fields(typed, understood) {
+        return format!(
+            "understood as `{command} --output json`, which has all fields; for a table of some, use `--columns NAMES`"
+        );
+    }
     // A name after `logs` is taken for an actor, but may have been meant as a node.
-    if operation.tag() == "log" && words.iter().any(|word| word == "--actor") {
+    if operation.tag() == "log" && understood.iter().any(|word| word == "--actor") {
         return format!("understood as `{command} --actor NAME`; for a node, use `--node NAME`");
     }
     format!("understood as `{command}`")

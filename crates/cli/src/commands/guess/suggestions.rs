@@ -12,7 +12,7 @@ use crate::harmless::plain;
 const SUGGESTED_MAX: usize = 5;
 
 /// A word resembles another one if at most one of so many letters differs.
-const LETTERS_PER_TYPO: usize = 3;
+pub(crate) const LETTERS_PER_TYPO: usize = 3;
 
 /// Weights of a typed word, by the way in which it fits a command.
 const MEANS_WORD: u32 = 4;

@@ -3,7 +3,7 @@
 use super::*;
 use crate::{
     catalogue::Details,
-    commands::{parse_or_guess, whole},
+    commands::{parse_or_guess, typed_operation, whole},
 };
 
 fn program() -> Command {
@@ -90,11 +90,25 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("audit log --since 1h", "audit list --since 1h"),
         ("audit --limit 10", "audit list --limit 10"),
         ("profile cpu --node a", "profile create --kind cpu --nodes a"),
-        ("token create ci --role viewer --expires 1h", "token create ci --role read --ttl 1h"),
-        ("token create viewer --role=view", "token create viewer --role=read"),
+        ("drain c --ignore-daemonsets --delete-emptydir-data", "supervisor drain c"),
         ("alert ack x -m mine", "alert acknowledge x --note mine"),
         ("drain c --force", "supervisor drain c --yes"),
         ("fault inject partition --nodes a,b", "fault inject --between a,b"),
+    ] {
+        assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
+    }
+}
+
+#[test]
+fn a_value_of_another_command_line_is_translated_with_its_flag() {
+    let catalogue = Catalogue::built_in();
+    for (typed, meant) in [
+        ("token create ci --role viewer --expires 1h", "token create ci --role=read --ttl 1h"),
+        ("token create viewer --role=view", "token create viewer --role=read"),
+        ("alert list --state firing", "alert list --ended=0"),
+        ("get alerts --state=all", "alert list"),
+        ("delete actor stock --force --grace-period=0", "actor stop stock --mode kill"),
+        ("delete actor stock --grace-period 0", "actor stop stock"),
     ] {
         assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
     }
@@ -137,6 +151,32 @@ fn a_job_that_no_similar_command_does_gets_advice() {
 }
 
 #[test]
+fn a_stray_verb_of_the_group_is_named_as_a_command() {
+    let program = program();
+    let catalogue = Catalogue::built_in();
+    let words = words_of("actor show stock");
+    let whole = whole(&program, &catalogue, &words);
+    let commands = Commands { whole: &whole, program: &program, catalogue: &catalogue };
+    let sentence = other_command(commands, &words, "history").unwrap();
+    assert_eq!(sentence, "`arsenal actor history` is a command of its own.");
+    assert_eq!(other_command(commands, &words, "show"), None);
+    assert_eq!(other_command(commands, &words, "orders"), None);
+}
+
+#[test]
+fn the_note_says_if_fields_after_json_were_left_out() {
+    let catalogue = Catalogue::built_in();
+    let note_for = |line: &str| {
+        let understood = words_of(&understood_with(&catalogue, line).unwrap());
+        let operation = typed_operation(&catalogue, &understood).unwrap();
+        note(operation, &words_of(line), &understood)
+    };
+    assert!(note_for("actor list --json name,node").contains("which has all fields"));
+    assert_eq!(note_for("actor list --json"), "understood as `actor list`");
+    assert_eq!(note_for("actor show --json stock"), "understood as `actor show`");
+}
+
+#[test]
 fn only_a_program_with_a_dashboard_is_asked_for_it() {
     let program = program();
     let asks = |catalogue: &Catalogue, line: &str| {
@@ -168,7 +208,13 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
         understood(loose).unwrap_err();
     }
     understood("actor stop stock other").unwrap_err();
-    for unclear in ["node drain c --force", "child list failed", "trace off"] {
+    for unclear in [
+        "node drain c --force",
+        "child list failed",
+        "trace off",
+        "alert list --state closed",
+        "actor stop stock --grace-period=30",
+    ] {
         understood(unclear).unwrap_err();
     }
     // The name must not be taken for a field of a list.

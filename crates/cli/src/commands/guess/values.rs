@@ -2,23 +2,55 @@
 
 use crate::{catalogue::Catalogue, commands::typed_operation};
 
-/// What Kubernetes and others call the role `read`.
-const READING_ROLES: [&str; 5] = ["read-only", "reader", "readonly", "view", "viewer"];
+/// A flag of a built-in operation with values that other command lines have, and that would be refused here.
+struct Habit {
+    operation: &'static str,
+    flag: &'static str,
+    values: &'static [&'static str],
+    /// The words that take the place of the flag and its value.
+    meant: &'static [&'static str],
+}
 
-/// Returns the command line with the role `read` in place of another name for it, which the server would refuse.
-pub(crate) fn with_known_role(catalogue: &Catalogue, words: &[String]) -> Option<Vec<String>> {
-    let is_guessed_role = |index: &usize| {
-        let value = words.get(*index).and_then(|word| match word.split_once('=') {
-            Some((flag, value)) => (flag == "--role").then_some(value),
-            None => (words.get(index - 1)? == "--role").then_some(word.as_str()),
-        });
-        value.is_some_and(|value| READING_ROLES.contains(&value))
-    };
-    let index = (1..words.len()).find(is_guessed_role)?;
-    typed_operation(catalogue, words)
-        .filter(|operation| operation.is_built_in() && operation.name == "token.create")?;
-    let mut corrected = words.to_vec();
-    let word = corrected.get_mut(index)?;
-    *word = String::from(if word.contains('=') { "--role=read" } else { "read" });
-    Some(corrected)
+const HABITS: [Habit; 4] = [
+    Habit {
+        operation: "alert.list",
+        flag: "--state",
+        values: &["active", "firing", "open"],
+        meant: &["--ended=0"],
+    },
+    Habit { operation: "alert.list", flag: "--state", values: &["all"], meant: &[] },
+    // In kubectl, too, it is `--force` that kills, and this flag alone does not.
+    Habit { operation: "process.stop", flag: "--grace-period", values: &["0"], meant: &[] },
+    Habit {
+        operation: "token.create",
+        flag: "--role",
+        values: &["read-only", "reader", "readonly", "view", "viewer"],
+        meant: &["--role=read"],
+    },
+];
+
+/// Returns the command line with the meant words in place of one such flag. clap may accept the flag, and only the server refuse it.
+pub(crate) fn with_known_value(catalogue: &Catalogue, words: &[String]) -> Option<Vec<String>> {
+    HABITS.iter().find_map(|habit| {
+        let corrected = habit.replaced_in(words)?;
+        let operation = typed_operation(catalogue, words)?;
+        (operation.is_built_in() && operation.name == habit.operation).then_some(corrected)
+    })
+}
+
+impl Habit {
+    /// Returns the words with the meant ones in place of the flag; `None` unless they have the flag with one of the values.
+    fn replaced_in(&self, words: &[String]) -> Option<Vec<String>> {
+        let index = words.iter().position(|word| word.split('=').next() == Some(self.flag))?;
+        let (value, word_count) = match words.get(index)?.split_once('=') {
+            Some((_, value)) => (value, 1),
+            None => (words.get(index + 1)?.as_str(), 2),
+        };
+        if !self.values.contains(&value) {
+            return None;
+        }
+        let mut corrected = words.to_vec();
+        corrected.splice(index..index + word_count, self.meant.iter().copied().map(str::to_owned));
+        Some(corrected)
+    }
 }

@@ -67,14 +67,12 @@ pub(crate) fn parse_or_guess(
         return parsed;
     }
     for _ in 0..CORRECTIONS_MAX {
-        let corrected = match &parsed.outcome {
-            Ok(_) => guess::with_known_role(catalogue, &parsed.words),
-            Err(error) => {
-                let whole = whole(program, catalogue, &parsed.words);
-                let commands = guess::Commands { whole: &whole, program, catalogue };
-                guess::corrected(commands, &parsed.words, error)
-            }
-        };
+        let corrected = guess::with_known_value(catalogue, &parsed.words).or_else(|| {
+            let error = parsed.outcome.as_ref().err()?;
+            let whole = whole(program, catalogue, &parsed.words);
+            let commands = guess::Commands { whole: &whole, program, catalogue };
+            guess::corrected(commands, &parsed.words, error)
+        });
         let Some(words) = corrected else { break };
         arguments.truncate(1);
         arguments.extend(words.into_iter().map(OsString::from));

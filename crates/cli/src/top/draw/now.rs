@@ -126,7 +126,9 @@ fn one(pen: &mut Pen<'_>, model: &Model, finding: &Finding, is_selected: bool) {
 /// Evidence, consequence, advice, and the first step that a key can take.
 fn explanation(finding: &Finding, columns: usize, is_plain: bool) -> Vec<String> {
     let wide = columns.saturating_sub(4);
-    let mut lines = text::wrap(&format!("{}. {}", finding.evidence, finding.meaning), wide);
+    let separator = if finding.evidence.is_empty() { "" } else { ". " };
+    let facts = format!("{}{separator}{}", finding.evidence, finding.meaning);
+    let mut lines = text::wrap(&facts, wide);
     lines.extend(text::wrap(&format!("→ {}", words::with_commands(&finding.advice)), wide));
     if let Some(step) = finding.next.iter().find(|step| step.is_change() && !is_plain) {
         lines.push(format!("  Press d: {}", step.label));

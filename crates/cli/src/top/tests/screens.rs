@@ -54,6 +54,14 @@ fn the_first_actors_are_seen_while_a_problem_is_selected() {
 }
 
 #[test]
+fn a_finding_without_evidence_has_no_empty_sentence() {
+    let mut finding = findings()[0].clone();
+    finding["evidence"] = json!("");
+    let screen = View::of((80, 24), &json!([finding]), &actors()).screen();
+    assert!(screen.contains("Requests to one") && !screen.contains(". Requests"), "{screen}");
+}
+
+#[test]
 fn the_name_of_the_cluster_comes_before_its_state() {
     let mut view = View::new(80, 24);
     view.answers(
