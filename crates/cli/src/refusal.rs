@@ -76,7 +76,12 @@ fn without_misleading_tips(mut error: clap::Error) -> clap::Error {
         // clap has written the suggested flag into this line.
         error.remove(ContextKind::Usage);
     }
-    error.remove(ContextKind::Suggested);
+    if let Some(ContextValue::StyledStrs(mut tips)) = error.remove(ContextKind::Suggested) {
+        tips.retain(|tip| !tip.to_string().contains("as a value"));
+        if !tips.is_empty() {
+            error.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips));
+        }
+    }
     error
 }
 
@@ -178,6 +183,15 @@ mod tests {
     use clap::Arg;
 
     use super::*;
+
+    #[test]
+    fn a_flag_before_its_verb_keeps_its_tip() {
+        let list = Command::new("list").arg(Arg::new("sort").long("sort"));
+        let group = Command::new("actor").subcommand(list);
+        let error = group.try_get_matches_from(["actor", "--sort", "name", "list"]).unwrap_err();
+        let message = without_misleading_tips(error).to_string();
+        assert!(message.contains("'list --sort' exists"), "{message}");
+    }
 
     #[test]
     fn a_tip_names_only_a_flag_that_may_be_meant() {

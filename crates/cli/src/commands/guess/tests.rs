@@ -201,6 +201,8 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
     let catalogue = Catalogue::built_in();
     let understood = |line: &str| understood_with(&catalogue, line);
     assert_eq!(understood("node drain b --json").unwrap(), "node drain b --output json");
+    let odd_name = "actor stop -- --grace-period=0";
+    assert_eq!(understood(odd_name).unwrap(), odd_name);
     // The two numbers could be taken in either order.
     understood("threshold set mailbox_depth 5 10").unwrap_err();
     understood("actor send stock --message get --force").unwrap_err();

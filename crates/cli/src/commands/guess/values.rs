@@ -41,7 +41,8 @@ pub(crate) fn with_known_value(catalogue: &Catalogue, words: &[String]) -> Optio
 impl Habit {
     /// Returns the words with the meant ones in place of the flag; `None` unless they have the flag with one of the values.
     fn replaced_in(&self, words: &[String]) -> Option<Vec<String>> {
-        let index = words.iter().position(|word| word.split('=').next() == Some(self.flag))?;
+        let mut before_separator = words.iter().take_while(|word| *word != "--");
+        let index = before_separator.position(|word| word.split('=').next() == Some(self.flag))?;
         let (value, word_count) = match words.get(index)?.split_once('=') {
             Some((_, value)) => (value, 1),
             None => (words.get(index + 1)?.as_str(), 2),
