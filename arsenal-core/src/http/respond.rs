@@ -351,7 +351,32 @@ fn announce_end(spec: &OperationSpec, response: &mut Response) {
 }
 
 /// Keeps a cache from giving a response to a client of another version of the API.
+///
+/// All names go into one line: nginx before 1.23 reads only the last one, and would ignore the operation's own `Vary`.
 #[cold]
 fn vary_by_version(response: &mut Response) {
-    response.headers_mut().append(VARY, HeaderValue::from(headers::API_VERSION));
+    let mut names = Vec::new();
+    for own in response.headers().get_all(VARY) {
+        names.extend_from_slice(own.as_bytes());
+        names.extend_from_slice(b", ");
+    }
+    names.extend_from_slice(headers::API_VERSION.as_str().as_bytes());
+    let line = HeaderValue::from_bytes(&names).expect("made of header values and a header's name");
+    response.headers_mut().insert(VARY, line);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_version_joins_the_own_vary_of_an_operation_in_one_line() {
+        let mut response = Response::default();
+        for own in ["Accept-Language", "X-Api-Key"] {
+            response.headers_mut().append(VARY, HeaderValue::from_static(own));
+        }
+        vary_by_version(&mut response);
+        let lines: Vec<&HeaderValue> = response.headers().get_all(VARY).iter().collect();
+        assert_eq!(lines, ["Accept-Language, X-Api-Key, arsenal-api-version"]);
+    }
 }
