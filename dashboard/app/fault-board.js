@@ -112,7 +112,7 @@ export function faultBoard() {
 
 /** An input that selects a node by its name, for large clusters. */
 const byNameInput = () => html`
-  <input type="search" data-filter list="lab-nodes" placeholder="Name of a node" aria-label="Select a node by name" @change=${(
+  <input type="search" data-filter list="lab-nodes" placeholder="Select a node by name" aria-label="Select a node by name" @change=${(
     /** @type {any} */ event,
   ) => {
     if (world.peek().nodes.includes(event.target.value) && !chosen.peek().includes(event.target.value))

@@ -81,7 +81,7 @@ export function sandboxPanel() {
     <section class="sandbox-panel" aria-labelledby="sandboxes" data-section="sandboxes">
       <header>
         <h2 id="sandboxes" tabindex="-1" ref=${(/** @type {HTMLElement} */ element) => (heading = element)}>Sandboxes <span>${() => (list.data.value?.data.next_cursor ? `more than ${LIMIT}` : all.value.length || "")}</span></h2>
-        <input type="search" data-filter placeholder="Filter by name" aria-label="Filter sandboxes by name" maxlength="64" .value=${() => query().name ?? ""} @input=${(/** @type {any} */ { target }) => choose({ name: target.value || undefined })}>
+        <input type="search" data-filter placeholder="Name" aria-label="Filter sandboxes by name" maxlength="64" .value=${() => query().name ?? ""} @input=${(/** @type {any} */ { target }) => choose({ name: target.value || undefined })}>
         <select aria-label="State" data-set=${() => Boolean(query().state)} @change=${(/** @type {any} */ { target }) => choose({ state: target.value || undefined })}>
           <option value="" .selected=${() => !query().state}>any state</option>
           ${STATES.map((name) => html`<option value=${name} .selected=${() => query().state === name}>${name}</option>`)}
