@@ -3,7 +3,7 @@
 use arsenal_core::{arguments::Arguments, prelude::*};
 use axum::body::Body;
 
-use super::{app, request};
+use super::{app, fine, post, request, violations};
 use http_body_util::BodyExt as _;
 use tower::ServiceExt as _;
 
@@ -38,6 +38,14 @@ async fn show_extremes(
     nested: Vec<Ends>,
 ) -> Result<Everywhere, OperationError> {
     Ok(Everywhere { path, query, header, field, nested })
+}
+
+/// Returns a percentage as text.
+#[operation(post, "/api/v1/percentages", tag = "extreme")]
+async fn show_percentage(
+    #[param(range(max = 100.0))] percentage: f64,
+) -> Result<String, OperationError> {
+    Ok(percentage.to_string())
 }
 
 fn nested() -> String {
@@ -83,4 +91,12 @@ async fn one_object_carries_them_as_well() {
     let arguments = Arguments::Json(object.as_bytes());
     let answer = (spec.call)(NodeContext::alone(), arguments).await.unwrap();
     assert_eq!(str::from_utf8(&answer.into_json().unwrap()).unwrap(), object);
+}
+
+#[tokio::test]
+async fn a_fraction_keeps_its_last_digit() {
+    let below = post("/api/v1/percentages", r#"{"percentage": 99.99999999999999}"#).await;
+    assert_eq!(fine(below), "99.99999999999999");
+    let above = post("/api/v1/percentages", r#"{"percentage": 100.00000000000001}"#).await;
+    assert_eq!(violations(above).len(), 1);
 }
