@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::{body::Body, extract::Request, response::Response};
 use bytes::Bytes;
-use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header::CACHE_CONTROL, request::Parts};
+use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, request::Parts};
 use tokio::time::Instant;
 
 use super::{
@@ -24,10 +24,7 @@ use crate::{
     error::OperationError,
     principal::Principal,
     request::Uploads,
-    spec::{
-        OperationSpec, Parameter,
-        supplement::{Audience, BodyFormats},
-    },
+    spec::{OperationSpec, Parameter, supplement::BodyFormats},
 };
 
 /// The results of these steps.
@@ -37,17 +34,11 @@ pub(super) struct Prepared {
     /// The files of the body.
     pub(super) uploads: Uploads,
     conditions: Conditions,
-    /// True if other callers may get another answer, or none.
-    is_private: bool,
 }
 
 impl Prepared {
     /// Fits an answer to its request.
     pub(super) fn finish(&self, spec: &OperationSpec, reply: &mut HttpReply) {
-        if self.is_private {
-            // A shared cache keeps an answer with a validator even if the request had a cookie or a key.
-            reply.headers.entry(CACHE_CONTROL).or_insert(HeaderValue::from_static("private"));
-        }
         if reply.status.unwrap_or(spec.status) == StatusCode::OK {
             self.conditions.apply(reply);
         }
@@ -91,9 +82,7 @@ pub(super) async fn answer(
         Err(error) => (Err(error), Uploads::default()),
     };
     let conditions = Conditions::of(&head.method, &head.headers);
-    let is_private =
-        route.supplement.audience != Audience::Public || route.supplement.caller.is_some();
-    let prepared = Prepared { body, uploads, conditions, is_private };
+    let prepared = Prepared { body, uploads, conditions };
     pick_cookies(route.spec, &mut head.headers);
     let request = Request::from_parts(head, Body::empty());
     in_steps(route, context, request, responder, Some(Box::new(prepared))).await

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use http::{
     HeaderMap, HeaderName, HeaderValue, StatusCode,
-    header::{CONTENT_LENGTH, CONTENT_TYPE, VARY, WWW_AUTHENTICATE},
+    header::{CACHE_CONTROL, CONTENT_LENGTH, CONTENT_TYPE, VARY, WWW_AUTHENTICATE},
 };
 
 use super::{accept, events};
@@ -66,6 +66,8 @@ pub(super) struct Responder {
     shapes_errors: bool,
     /// True if the program has open operations, and the client is a page that asks for passwords itself.
     has_own_prompt: bool,
+    /// True if other callers may get another answer, or none.
+    is_private: bool,
     /// An empty map for the headers of the response.
     spare_headers: HeaderMap,
 }
@@ -77,7 +79,21 @@ impl Responder {
         let request_id = given.and_then(RequestId::from_client).unwrap_or_else(RequestId::new);
         let shapes_errors = surface.registry().shapes_errors() && !accept::names_problems(headers);
         let has_own_prompt = surface.registry().has_open_operations() && is_from_script(headers);
-        Self { surface, request_id, shapes_errors, has_own_prompt, spare_headers: HeaderMap::new() }
+        Self {
+            surface,
+            request_id,
+            shapes_errors,
+            has_own_prompt,
+            is_private: false,
+            spare_headers: HeaderMap::new(),
+        }
+    }
+
+    /// Keeps the outcome out of shared caches, unless the operation sets `Cache-Control` itself.
+    ///
+    /// Such a cache ignores cookies and keys in a request, and nginx ignores `Authorization`, too.
+    pub(super) fn keep_private(&mut self) {
+        self.is_private = true;
     }
 
     /// Takes the headers of the request, which have been read. Their map serves the response, and hyper then parses the next
@@ -109,6 +125,9 @@ impl Responder {
             Ok(answered) => self.answer(spec, answered),
             Err(error) => self.failure(spec, &error),
         };
+        if self.is_private {
+            response.headers_mut().entry(CACHE_CONTROL).or_insert(PRIVATE);
+        }
         announce_end(spec, &mut response);
         if spec.versions.since.is_some() || spec.versions.until.is_some() {
             vary_by_version(&mut response);
@@ -196,8 +215,8 @@ impl Responder {
     /// Returns the most frequent response: one JSON value, neither partial nor stale.
     fn usual(&mut self, status: u16, json: Bytes) -> Response {
         let mut headers = std::mem::take(&mut self.spare_headers);
-        // The router of axum adds the length.
-        headers.reserve(self.surface.usual.len() + 2);
+        // The id, `Cache-Control`, and the length, which the router of axum adds.
+        headers.reserve(self.surface.usual.len() + 3);
         for (name, value) in &self.surface.usual {
             headers.insert(name, value.clone());
         }
@@ -319,7 +338,7 @@ fn is_from_script(headers: &HeaderMap) -> bool {
 
 /// Number of headers of a response, with the `Content-Length` that axum adds. The space is reserved
 /// once.
-const HEADERS_USUAL: usize = 7;
+const HEADERS_USUAL: usize = 8;
 
 fn status_code(status: u16) -> StatusCode {
     StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
@@ -330,6 +349,8 @@ pub(super) const CREDENTIALS: HeaderValue = HeaderValue::from_static("Bearer rea
 
 /// The date of deprecation for operations that have none, because RFC 9745 requires a date.
 const SINCE_EVER: HeaderValue = HeaderValue::from_static("@0");
+
+const PRIVATE: HeaderValue = HeaderValue::from_static("private");
 
 const TRUE: HeaderValue = HeaderValue::from_static("true");
 

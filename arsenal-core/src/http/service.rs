@@ -38,7 +38,10 @@ use crate::{
     error::{OperationError, ViolationPlace},
     headers,
     principal::Principal,
-    spec::{Location, Method, OperationSpec, Versions, supplement::Supplement},
+    spec::{
+        Location, Method, OperationSpec, Versions,
+        supplement::{Audience, Supplement},
+    },
     telemetry::{
         self, TraceContext,
         audit::{Given, Record, is_change, is_denial},
@@ -118,6 +121,9 @@ impl OperationService {
         let route = &*self.0;
         let spec = route.spec;
         let mut responder = Responder::new(Arc::clone(&route.surface), request.headers());
+        if route.depends_on_caller() {
+            responder.keep_private();
+        }
         if route.is_prepared {
             return Running::Reading(Box::pin(prepared::answer(
                 Arc::clone(&self.0),
@@ -169,6 +175,11 @@ impl ServedOperation {
             queue.add(record.of(self.spec, node, responder.request_id()));
         }
         Refusal::new(request, responder.outcome(self.spec, Err(error)))
+    }
+
+    /// Returns true if other callers may get another answer, or none.
+    fn depends_on_caller(&self) -> bool {
+        self.supplement.audience != Audience::Public || self.supplement.caller.is_some()
     }
 
     fn is_audited(&self, context: &NodeContext) -> bool {

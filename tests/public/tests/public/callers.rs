@@ -76,6 +76,22 @@ fn an_optional_caller_may_be_absent_but_not_wrong() {
 }
 
 #[test]
+fn what_depends_on_the_caller_stays_out_of_shared_caches() {
+    let gallery = Gallery::start();
+    let cases = [
+        (gallery.request("GET /me").by("ada"), 200, "private"),
+        (gallery.request("GET /me"), 401, "private"),
+        (gallery.request("GET /greeting"), 200, "private"),
+        (gallery.operator("GET /statistics"), 200, "private"),
+        (gallery.request("GET /size"), 200, ""),
+    ];
+    for (request, status, cache_control) in cases {
+        let response = request.send();
+        assert_eq!((response.status, response.header("cache-control")), (status, cache_control));
+    }
+}
+
+#[test]
 fn scopes_are_demanded_and_one_kind_of_caller_is_not_another() {
     let gallery = Gallery::start();
     let order = |name, value: &str| gallery.request("POST /prints").header(name, value).send();
