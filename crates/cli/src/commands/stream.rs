@@ -2,9 +2,12 @@
 
 use std::time::Duration;
 
-use arsenal_core::{answer::EVENTS_MEDIA_TYPE, lean::from_json};
+use arsenal_core::{
+    answer::EVENTS_MEDIA_TYPE,
+    lean::{SharedSort as _, from_json},
+};
 use futures_util::StreamExt as _;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use super::call::Call;
 use crate::{
@@ -24,6 +27,9 @@ const RECONNECT_DELAYS: [Duration; 4] = [
 /// The kind of event that says that one node has failed, while the stream of the other nodes continues.
 const FAILURE_EVENT: &str = "failure";
 
+/// The time for which the first events are held back, so that the past events of all nodes appear in the order of time.
+const REPLAY_TIME: Duration = Duration::from_millis(500);
+
 /// The state of printing one stream, which may take several connections.
 struct StreamPrinter<'a> {
     call: &'a Call<'a>,
@@ -34,6 +40,14 @@ struct StreamPrinter<'a> {
     last_event_id: Option<String>,
     /// The number of attempts to reconnect since the last event.
     reconnect_count: usize,
+    /// The latest time until which events may be held back. `--timeout` must not end the command while some are.
+    holding_limit: Option<Instant>,
+}
+
+/// An event that has arrived, and is not yet printed.
+struct Arrived {
+    kind: String,
+    data: Tree,
 }
 
 /// The way in which one connection of a stream has ended.
@@ -56,6 +70,11 @@ pub(super) async fn print(call: &Call<'_>) -> Result<(), Failure> {
         was_opened: false,
         last_event_id: None,
         reconnect_count: 0,
+        holding_limit: call
+            .flags
+            .request
+            .timeout
+            .and_then(|limit| Instant::now().checked_add(limit / 2)),
     };
     let Some(limit) = call.flags.request.timeout else { return printer.print_to_end().await };
     let result = timeout(limit, printer.print_to_end()).await;
@@ -101,21 +120,54 @@ impl StreamPrinter<'_> {
         if !events.about.media_type.starts_with(EVENTS_MEDIA_TYPE) {
             return Err(self.call.foreign(&events.about));
         }
+        let mut held_until = self.end_of_replay();
         self.was_opened = true;
 
-        while let Some(event) = events.value.next().await {
-            let event = match event {
-                Ok(event) => event,
-                Err(error) => return Ok(Ending::Broken(Failure::from(error))),
+        let mut held = Vec::new();
+        let ending = loop {
+            let next = match held_until {
+                Some(end) => timeout_at(end, events.value.next()).await,
+                None => Ok(events.value.next().await),
             };
-            self.reconnect_count = 0;
-            if !event.id.is_empty() {
-                self.last_event_id = Some(event.id);
+            match next {
+                Ok(Some(Ok(event))) => {
+                    self.reconnect_count = 0;
+                    if !event.id.is_empty() {
+                        self.last_event_id = Some(event.id);
+                    }
+                    let data = from_json(&event.json).unwrap_or(Tree::Null);
+                    held.push(Arrived { kind: event.kind, data });
+                }
+                Ok(Some(Err(error))) => break Ending::Broken(Failure::from(error)),
+                Ok(None) => break Ending::Complete,
+                Err(_elapsed) => {}
             }
-            let data = from_json(&event.json).unwrap_or(Tree::Null);
-            self.print_event(&event.kind, &data)?;
+            held_until = held_until.filter(|end| Instant::now() < *end);
+            if held_until.is_none() {
+                self.print_events(&mut held)?;
+            }
+        };
+        self.print_events(&mut held)?;
+        Ok(ending)
+    }
+
+    /// Returns the time until which the first events of a stream are held back; `None` to print them as they arrive.
+    ///
+    /// Each node sends its past events in one piece. Programs get that order, because the ids of the events follow it.
+    fn end_of_replay(&self) -> Option<Instant> {
+        let Call { operation, details, flags, .. } = self.call;
+        let has_replay = operation.is_built_in() && details.parameter("replay").is_some();
+        if self.was_opened || !has_replay || !flags.output.is_for_reading() {
+            return None;
         }
-        Ok(Ending::Complete)
+        let end = Instant::now() + REPLAY_TIME;
+        Some(self.holding_limit.map_or(end, |limit| limit.min(end)))
+    }
+
+    /// Prints the events in the order of their times, and empties the list.
+    fn print_events(&self, events: &mut Vec<Arrived>) -> Result<(), Failure> {
+        sort_by_time(events);
+        events.drain(..).try_for_each(|event| self.print_event(&event.kind, &event.data))
     }
 
     /// Prints an event to standard output, or the failure of a node to standard error.
@@ -143,5 +195,30 @@ impl StreamPrinter<'_> {
         }
         let seen = serde_json::to_value(event.get("data").unwrap_or(event)).ok()?;
         Some(plain(&crate::top::event_line(seen)?) + "\n")
+    }
+}
+
+/// Sorts events by their times, which all nodes write in UTC.
+fn sort_by_time(events: &mut [Arrived]) {
+    events.shared_sort_by_key(|event| {
+        let content = event.data.get("data").unwrap_or(&event.data);
+        let time = content.get("at").and_then(Tree::text).unwrap_or_default();
+        // With its `Z`, a time would come after one with further digits.
+        time.trim_end_matches('Z').to_owned()
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_past_events_of_two_nodes_are_merged_by_time() {
+        let mut events = [("a1", 1), ("a2", 4), ("b1", 2), ("b2", 4)].map(|(kind, second)| {
+            let json = format!(r#"{{"data": {{"at": "2027-01-01T00:00:0{second}.000Z"}}}}"#);
+            Arrived { kind: kind.to_owned(), data: serde_json::from_str(&json).unwrap() }
+        });
+        sort_by_time(&mut events);
+        assert_eq!(events.map(|event| event.kind), ["a1", "b1", "a2", "b2"]);
     }
 }
