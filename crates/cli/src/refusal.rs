@@ -36,6 +36,8 @@ pub(crate) fn print(
             print_examples(program, catalogue, words);
             print_verbs_if_missing(program, catalogue, words);
             print_advice(program, catalogue, words, error);
+        } else if is_about_format(error) {
+            print_advice(program, catalogue, words, error);
         }
         hint_at_file_flag(catalogue, words, error);
         return ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(Exit::Usage as u8));
@@ -57,6 +59,12 @@ pub(crate) fn print(
     print_advice(program, catalogue, words, error);
     hint_at_server(words);
     ExitCode::from(Exit::Usage as u8)
+}
+
+/// Returns true for an unknown value of `--output`, such as the `jsonpath` of kubectl.
+fn is_about_format(error: &clap::Error) -> bool {
+    let Some(ContextValue::String(flag)) = error.get(ContextKind::InvalidArg) else { return false };
+    error.kind() == ErrorKind::InvalidValue && flag.starts_with("--output ")
 }
 
 /// Removes the tips of clap about an unknown long flag that lead astray: to pass the flag as a value, or to take a flag that only shares some letters.

@@ -16,9 +16,9 @@ struct Advice {
     sentence: &'static str,
 }
 
-const ADVICE: [Advice; 6] = [
+const ADVICE: [Advice; 9] = [
     Advice {
-        typed: &["--jq", "--template", "-q"],
+        typed: &["--jq", "--template", "-q", "custom-columns", "go-template", "jsonpath"],
         needs: "api",
         sentence: "To choose fields, use `--columns` or `--output name`, or pipe `--output json` into jq.",
     },
@@ -47,13 +47,30 @@ const ADVICE: [Advice; 6] = [
         needs: "actor list",
         sentence: "`findings` needs no such flag: it lists the critical findings first. `--columns level,summary` gives one line for each.",
     },
+    Advice {
+        typed: &["findings"],
+        needs: "actor list",
+        sentence: "`findings` shows each finding in full, and takes no name. `findings --at TIME` shows those of an earlier time.",
+    },
+    Advice {
+        typed: &["threshold set"],
+        needs: "threshold set",
+        sentence: "A threshold has two levels, so give both `--warning` and `--critical`. `--type` limits it to one type of actor.",
+    },
+    Advice {
+        typed: &["wait"],
+        needs: "node show",
+        sentence: "`--watch` repeats a command until Ctrl-C. In a script, wait until `/readyz` of the node answers with 200.",
+    },
 ];
 
 /// Returns the advice for a refused command line, if there is some.
 pub(crate) fn advice(commands: Commands<'_>, words: &[String]) -> Option<&'static str> {
+    // `--output=jsonpath=…` has three parts.
+    let parts: Vec<&str> = words.iter().flat_map(|word| word.split('=')).collect();
     let is_typed = |text: &&str| {
         let wanted = words_of(text);
-        words.windows(wanted.len()).any(|window| window == wanted)
+        parts.windows(wanted.len()).any(|window| window == wanted)
     };
     let applies = |advice: &&Advice| {
         advice.typed.iter().any(is_typed)

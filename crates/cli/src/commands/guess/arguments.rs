@@ -16,6 +16,12 @@ const NEEDLESS_FLAGS: [&str; 4] = ["--all-namespaces", "--all-nodes", "--timesta
 /// Switches of `kubectl drain` that a drain here has no use for.
 const NEEDLESS_IN_DRAIN: [&str; 2] = ["--delete-emptydir-data", "--ignore-daemonsets"];
 
+/// The flags by which gh shortens a list.
+pub(super) const LIMIT_FLAGS: [&str; 2] = ["--limit", "-L"];
+
+/// Operations with the parameter that a single value without a flag means, although it is optional.
+const MAIN_PARAMETERS: [(&str, &str); 2] = [("log.search", "text"), ("silence.create", "alert")];
+
 /// Operations with a word after their command that only repeats what they do.
 const NEEDLESS_WORDS: [(&str, &str); 2] = [("fault.create", "cut"), ("fault.create", "partition")];
 
@@ -41,6 +47,7 @@ pub(super) fn corrected(
     let without_needless = || {
         let operation = typed_operation(commands.catalogue, words)?;
         without_needless(operation, words, name_length, unknown)
+            .or_else(|| without_needless_value(operation, words, unknown))
     };
     if unknown.starts_with('-') {
         flags::with_known_flag(command, words, unknown).or_else(without_needless)
@@ -80,6 +87,23 @@ fn without_needless(
     (is_needless && operation.is_built_in()).then_some(corrected)
 }
 
+/// Leaves out a flag with its value: the limit of a list that is always whole, or the order that events have anyway.
+fn without_needless_value(
+    operation: &Operation,
+    words: &[String],
+    unknown: &str,
+) -> Option<Vec<String>> {
+    let given = flags::GivenFlag::find(words, unknown)?;
+    let is_list = operation.verb() == "list" || operation.name == "cluster.findings";
+    let is_needless = if LIMIT_FLAGS.contains(&unknown) {
+        is_list && given.value.parse::<u32>().is_ok()
+    } else {
+        let is_by_time = unknown == "--sort-by" && given.value.to_lowercase().contains("time");
+        is_by_time && operation.name == "cluster.activity"
+    };
+    (is_needless && operation.is_built_in()).then(|| given.replaced_by(&[]))
+}
+
 /// Adds the flag to the values that follow the command, as in `sandbox create try`, if only one parameter can be meant.
 fn with_flag_for_values(
     commands: Commands<'_>,
@@ -114,8 +138,10 @@ fn with_flag_for_values(
     let missing: Vec<&Parameter> = details.parameters.iter().filter(is_missing).collect();
     let parameter = match missing.as_slice() {
         [only] => only,
-        // The one value of a search is its text.
-        [] if operation.name == "log.search" => details.parameter("text")?,
+        [] => {
+            let (_, main) = MAIN_PARAMETERS.iter().find(|(name, _)| *name == operation.name)?;
+            details.parameter(main)?
+        }
         several => several.iter().find(|parameter| parameter.name == "name")?,
     };
     if values.len() > 1 && !matches!(parameter.kind, Kind::List(_)) {

@@ -1,5 +1,7 @@
 //! Flags that other command lines name differently.
 
+use std::ops::Range;
+
 use clap::{Arg, Command, builder::PossibleValue};
 
 /// Guessed flags with the words that may replace them. The first replacement that a command takes wins.
@@ -41,6 +43,34 @@ const FLAGS: &[(&str, &[&str])] = &[
 
 /// Guessed values of flags with the choices that they mean. A guess also takes the beginning of a choice.
 const CHOICES: [(&str, &str); 1] = [("cpu", "busy")];
+
+/// A flag with its value in a command line, written as `--flag VALUE` or `--flag=VALUE`.
+pub(super) struct GivenFlag<'a> {
+    pub(super) value: &'a str,
+    words: &'a [String],
+    /// The indices of the one or two words.
+    place: Range<usize>,
+}
+
+impl<'a> GivenFlag<'a> {
+    /// Finds the first use of a flag. Whatever follows `--` is no flag.
+    pub(super) fn find(words: &'a [String], flag: &str) -> Option<Self> {
+        let mut before_separator = words.iter().take_while(|word| *word != "--");
+        let index = before_separator.position(|word| word.split('=').next() == Some(flag))?;
+        let (value, word_count) = match words.get(index)?.split_once('=') {
+            Some((_, value)) => (value, 1),
+            None => (words.get(index + 1)?.as_str(), 2),
+        };
+        Some(Self { value, words, place: index..index + word_count })
+    }
+
+    /// Returns the command line with other words in place of the flag and its value.
+    pub(super) fn replaced_by(&self, others: &[&str]) -> Vec<String> {
+        let mut words = self.words.to_vec();
+        words.splice(self.place.clone(), others.iter().copied().map(str::to_owned));
+        words
+    }
+}
 
 /// Replaces a guessed flag.
 pub(super) fn with_known_flag(

@@ -104,6 +104,17 @@ pub(crate) fn note(operation: &Operation, typed: &[String], understood: &[String
             "understood as `{command} --output json`, which has all fields; for a table of some, use `--columns NAMES`"
         );
     }
+    let has_limit = |words: &[String]| {
+        arguments::LIMIT_FLAGS.iter().any(|flag| flags::GivenFlag::find(words, flag).is_some())
+    };
+    if has_limit(typed) && !has_limit(understood) && !operation.details().is_stream {
+        return format!("understood as `{command}`, which has no limit and lists all");
+    }
+    if operation.name == "supervisor.inspect_child" && typed.iter().any(|word| word == "children") {
+        return format!(
+            "understood as `{command}`; for the children of an actor, use `actor list --supervisor NAME`"
+        );
+    }
     // A name after `logs` is taken for an actor, but may have been meant as a node.
     if operation.tag() == "log" && understood.iter().any(|word| word == "--actor") {
         return format!("understood as `{command} --actor NAME`; for a node, use `--node NAME`");

@@ -2,7 +2,7 @@
 
 use arsenal_core::vocabulary::{SYNONYMS, meanings};
 
-use super::{Commands, Typed, meant_below};
+use super::{Commands, Typed, flags::GivenFlag, meant_below};
 use crate::catalogue::Operation;
 
 /// Stands in a command for the value that follows the typed phrase. Without such a value, it is left out with its flag.
@@ -21,6 +21,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor rm", "actor stop"),
     ("actor logs", "log search --actor VALUE"),
     ("actor log", "log search --actor VALUE"),
+    ("actor children", "actor list --supervisor VALUE"),
     ("actor events", "actor history"),
     ("actor mailbox", "actor show"),
     ("actor move", "child move"),
@@ -193,7 +194,8 @@ fn is_arsenals(commands: Commands<'_>, command: &str) -> bool {
 /// Returns the command line that has a command in place of the first `phrase_length` typed words.
 fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
     if command == EVENTS {
-        return for_events(typed.with_command(command, phrase_length));
+        let words = typed.with_command(command, phrase_length);
+        return for_events_of_one(&words).unwrap_or_else(|| for_events(words));
     }
     let mut words = typed.with_command(command, phrase_length);
     if command.ends_with(VALUE) {
@@ -220,6 +222,20 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
         }
     }
     words
+}
+
+/// Returns the command line for the events of the actor or node that `--for` names, as in `--for actor/stock`.
+fn for_events_of_one(words: &[String]) -> Option<Vec<String>> {
+    let given = GivenFlag::find(words, "--for")?;
+    match given.value.split_once('/')? {
+        ("node", name) => Some(for_events(given.replaced_by(&["--node", name]))),
+        ("actor" | "pod", name) => {
+            let mut history = given.replaced_by(&[]);
+            history.splice(..2, ["actor", "history", name].map(str::to_owned));
+            Some(history)
+        }
+        _ => None,
+    }
 }
 
 /// Completes the command for events so that it acts as in kubectl: it prints the recent ones and ends, unless it is to watch.

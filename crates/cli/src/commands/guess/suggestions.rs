@@ -36,6 +36,7 @@ const CLOSEST: &[(&str, &[&str])] = &[
     ("run", &["experiment run", "actor start", "operation list-runs", "serve"]),
     ("shutdown", &["node leave"]),
     ("up", &["dev", "serve"]),
+    ("wait", &["node show", "status"]),
 ];
 
 /// The verbs that remove something. In these groups, the command for that has a verb that is no synonym of theirs.

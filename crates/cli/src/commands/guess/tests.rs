@@ -94,6 +94,13 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("alert ack x -m mine", "alert acknowledge x --note mine"),
         ("drain c --force", "supervisor drain c --yes"),
         ("fault inject partition --nodes a,b", "fault inject --between a,b"),
+        ("silence create x --comment why", "silence create --alert=x --reason why"),
+        ("trace list -L 10", "trace list"),
+        ("finding list --limit=5", "findings"),
+        ("get events --sort-by=.lastTimestamp", "cluster activity --replay=20 --timeout=2s"),
+        ("events --for actor/stock -o json", "actor history stock -o json"),
+        ("events --for=node/b -w", "cluster activity --node b --replay=20"),
+        ("actor children shop", "actor list --supervisor shop"),
     ] {
         assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
     }
@@ -128,6 +135,7 @@ fn an_unclear_guess_runs_nothing_and_names_the_commands() {
         ("health metrcs", "health metrics"),
         ("apply -f x.yaml", "sandbox create"),
         ("describe alert x", "alert list"),
+        ("wait --for=condition=Ready node/a", "node show"),
     ] {
         let refusal = understood_with(&catalogue, typed).unwrap_err();
         assert!(refusal.contains(&format!("  arsenal {suggested} ")), "{typed}: {refusal}");
@@ -146,6 +154,7 @@ fn a_job_that_no_similar_command_does_gets_advice() {
     let built_in = Catalogue::built_in();
     assert!(advice_for(&built_in, "actor list --jq .").unwrap().contains("`--columns`"));
     assert!(advice_for(&built_in, "fault inject latency").unwrap().contains("`experiment run`"));
+    assert!(advice_for(&built_in, "node list -o=jsonpath={.a}").unwrap().contains("`--columns`"));
     assert_eq!(advice_for(&built_in, "fault list"), None);
     assert_eq!(advice_for(&Catalogue::default(), "cordon b"), None, "a service has no nodes");
 }
@@ -164,7 +173,7 @@ fn a_stray_verb_of_the_group_is_named_as_a_command() {
 }
 
 #[test]
-fn the_note_says_if_fields_after_json_were_left_out() {
+fn the_note_says_what_a_guess_has_left_out() {
     let catalogue = Catalogue::built_in();
     let note_for = |line: &str| {
         let understood = words_of(&understood_with(&catalogue, line).unwrap());
@@ -174,6 +183,8 @@ fn the_note_says_if_fields_after_json_were_left_out() {
     assert!(note_for("actor list --json name,node").contains("which has all fields"));
     assert_eq!(note_for("actor list --json"), "understood as `actor list`");
     assert_eq!(note_for("actor show --json stock"), "understood as `actor show`");
+    assert!(note_for("trace list -L 10").ends_with("has no limit and lists all"));
+    assert_eq!(note_for("actor list -L 10"), "understood as `actor list`");
 }
 
 #[test]
@@ -214,6 +225,8 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
         "node drain c --force",
         "child list failed",
         "trace off",
+        "get events --sort-by=.reason",
+        "trace list --limit few",
         "alert list --state closed",
         "actor stop stock --grace-period=30",
     ] {

@@ -1,5 +1,6 @@
 //! Flags whose meaning depends on their value.
 
+use super::flags::GivenFlag;
 use crate::{catalogue::Catalogue, commands::typed_operation};
 
 /// A flag of a built-in operation with values that other command lines have, and that would be refused here.
@@ -41,17 +42,7 @@ pub(crate) fn with_known_value(catalogue: &Catalogue, words: &[String]) -> Optio
 impl Habit {
     /// Returns the words with the meant ones in place of the flag; `None` unless they have the flag with one of the values.
     fn replaced_in(&self, words: &[String]) -> Option<Vec<String>> {
-        let mut before_separator = words.iter().take_while(|word| *word != "--");
-        let index = before_separator.position(|word| word.split('=').next() == Some(self.flag))?;
-        let (value, word_count) = match words.get(index)?.split_once('=') {
-            Some((_, value)) => (value, 1),
-            None => (words.get(index + 1)?.as_str(), 2),
-        };
-        if !self.values.contains(&value) {
-            return None;
-        }
-        let mut corrected = words.to_vec();
-        corrected.splice(index..index + word_count, self.meant.iter().copied().map(str::to_owned));
-        Some(corrected)
+        let given = GivenFlag::find(words, self.flag)?;
+        self.values.contains(&given.value).then(|| given.replaced_by(self.meant))
     }
 }
