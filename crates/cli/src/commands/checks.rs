@@ -142,3 +142,24 @@ pub(super) fn note_times_in_utc(operation: &Operation, details: &Details, matche
         }
     }
 }
+
+/// Tells the user that `--node` only chooses the receiver of a request whose `--nodes` was probably meant.
+pub(super) fn note_receiving_node(
+    operation: &Operation,
+    details: &Details,
+    flags: &CommonFlags,
+    matches: &ArgMatches,
+) {
+    let Some(node) = &flags.request.node else { return };
+    let Some(nodes) = details.parameter("nodes").filter(|_| operation.is_built_in()) else {
+        return;
+    };
+    let is_typed = matches.value_source(&parameters::id(nodes)) == Some(ValueSource::CommandLine);
+    // A file may have the nodes. Beside a parameter `node`, the receiver has a flag that nobody mistakes.
+    if !is_typed && flags.request.file.is_none() && details.parameter("node").is_none() {
+        say(format_args!(
+            "--node only chooses the node that receives the request; to limit `{}` to that node, use `--nodes {node}`",
+            operation.command
+        ));
+    }
+}

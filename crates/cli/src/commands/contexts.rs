@@ -82,13 +82,7 @@ pub(crate) fn run(command: ContextCommand) -> Result<String, Failure> {
             Contexts::change(|contexts| set(contexts, &name, given))?;
             say(format_args!("`{name}` is saved; `context use {name}` makes it the current one"));
         }
-        ContextCommand::Use { name } => Contexts::change(|contexts| {
-            if let Some(name) = &name {
-                Servers::read()?.named(name)?;
-            }
-            contexts.current = name;
-            Ok(())
-        })?,
+        ContextCommand::Use { name } => make_current(name.as_deref())?,
         ContextCommand::Remove { name } => Contexts::change(|contexts| {
             contexts.named(&name)?;
             contexts.contexts.remove(&name);
@@ -97,6 +91,22 @@ pub(crate) fn run(command: ContextCommand) -> Result<String, Failure> {
         })?,
     }
     Ok(String::new())
+}
+
+/// Chooses the context of all following commands, or none.
+fn make_current(name: Option<&str>) -> Result<(), Failure> {
+    Contexts::change(|contexts| {
+        if let Some(name) = name {
+            Servers::read()?.named(name)?;
+        }
+        contexts.current = name.map(str::to_owned);
+        Ok(())
+    })?;
+    match name {
+        Some(name) => say(format_args!("`{name}` is now the current context")),
+        None => say(format_args!("no context is current; commands ask a server on this machine")),
+    }
+    Ok(())
 }
 
 /// Changes the settings that are given, and keeps the others.

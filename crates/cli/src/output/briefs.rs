@@ -121,6 +121,7 @@ impl Fields<'_> {
             "process.sizes" => self.sizes(),
             "process.trace" | "trace.create" => self.started_trace(),
             "trace.delete" => self.stopped_trace(),
+            "trace.inspect" => self.trace(),
             _ => Vec::new(),
         };
         self.0.retain(|(name, value)| {
@@ -262,6 +263,12 @@ impl Fields<'_> {
             }
         }
         sentences
+    }
+
+    /// Beside a summary, the list of events is empty, and would contradict their number.
+    fn trace(&mut self) -> Vec<String> {
+        self.take_if_empty("events");
+        Vec::new()
     }
 
     fn stopped_trace(&mut self) -> Vec<String> {

@@ -253,7 +253,9 @@ impl<'a> SectionBuilder<'a, '_> {
             // Commas would run sentences together.
             Tree::List(items) if field.has_plain_words && items.iter().any(is_sentence) => {
                 let sentences: Vec<String> = items.iter().map(cell).collect();
-                self.push_field(field.label(), sentences.join("; "));
+                let have_full_stops = sentences.iter().all(|sentence| sentence.ends_with('.'));
+                let separator = if have_full_stops { " " } else { "; " };
+                self.push_field(field.label(), sentences.join(separator));
             }
             Tree::Boolean(is_true) if field.has_plain_words => {
                 self.push_field(field.label(), String::from(if *is_true { "yes" } else { "no" }));
