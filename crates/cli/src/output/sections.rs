@@ -110,8 +110,13 @@ fn is_too_nested_for_table(rows: &Rows<'_>, options: &TableOptions<'_>) -> bool 
         && main_count < paths.len()
         && !rows.schema.names().is_empty();
     let is_mostly_objects = main_count <= FEW_MAIN_COLUMNS && paths.len() > 2 * FEW_MAIN_COLUMNS;
-    let is_mostly_tables =
-        main_count <= 2 * FEW_MAIN_COLUMNS && rows.items.iter().all(has_inner_table);
+    // A node that has found nothing must not hide what the other nodes have found.
+    let has_tables = if rows.is_by_node {
+        rows.items.iter().any(has_inner_table)
+    } else {
+        rows.items.iter().all(has_inner_table)
+    };
+    let is_mostly_tables = main_count <= 2 * FEW_MAIN_COLUMNS && has_tables;
     hides_values_of_contexts || is_mostly_objects || is_mostly_tables
 }
 

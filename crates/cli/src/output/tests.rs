@@ -214,6 +214,14 @@ fn an_object_is_fields_and_tables_and_a_tree_keeps_its_branches() {
 }
 
 #[test]
+fn the_table_of_one_node_is_shown_although_another_node_has_none() {
+    let answer =
+        r#"{"data":{"a":{"roots":[]},"b":{"roots":[{"pid":"1"}]}},"nodes":{},"failures":[]}"#;
+    let expected = "node   a\nroots  none\n\nnode  b\n\nroots\nPID\n1\n";
+    assert_eq!(render(&Value::Null, answer, "table", None).unwrap(), expected);
+}
+
+#[test]
 fn no_format_lets_keys_or_values_control_the_terminal() {
     let evil = "k\u{1b}[31m\u{9b}\u{202e}\u{7f}";
     let row = json!({ "name": evil, evil: evil, "labels": { evil: [{ evil: 1 }] }, "all": [[{ evil: 1 }]] });
