@@ -6,7 +6,13 @@ use arsenal_client::{About, Client, Request};
 use arsenal_core::{effect::Effect, schema::SchemaView, vocabulary::CommandName};
 use tokio::time::sleep;
 
-use super::{flags::CommonFlags, paste::CommandWriter, report::report, size, upload::Upload};
+use super::{
+    flags::CommonFlags,
+    paste::CommandWriter,
+    report::{is_unsaved_document, report},
+    size,
+    upload::Upload,
+};
 use crate::{
     catalogue::{Details, Operation, is_file, is_json, now},
     error::{Exit, Failure},
@@ -73,7 +79,11 @@ impl Call<'_> {
             say(format_args!("{name}: done"));
             return Ok(());
         };
-        let screen = Screen::of(&flags.output);
+        let mut screen = Screen::of(&flags.output);
+        // A pager would hide the remark that nothing was saved.
+        if is_unsaved_document(self, schema) {
+            screen.pager_above = None;
+        }
         if is_for_people && is_file(schema) {
             return write_file(answer, &screen);
         }

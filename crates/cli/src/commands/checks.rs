@@ -120,13 +120,23 @@ pub(super) fn refuse_ignored_flags(
     Ok(())
 }
 
+/// Points out flags that are valid, but probably do not do what the user expects.
+pub(super) fn note_likely_mistakes(
+    operation: &Operation,
+    details: &Details,
+    flags: &CommonFlags,
+    matches: &ArgMatches,
+) {
+    // An operation of the program may read its parameters in any way.
+    if operation.is_built_in() {
+        note_times_in_utc(details, matches);
+        note_receiving_node(operation, details, flags, matches);
+    }
+}
+
 /// Tells the user that a time without an offset is read as UTC. The server cannot know the time zone of
 /// this machine, and a filter that is off by some hours would just find nothing.
-pub(super) fn note_times_in_utc(operation: &Operation, details: &Details, matches: &ArgMatches) {
-    // An operation of the program may read its times in any way.
-    if !operation.is_built_in() {
-        return;
-    }
+fn note_times_in_utc(details: &Details, matches: &ArgMatches) {
     for parameter in &details.parameters {
         if !TIME_PARAMETERS.contains(&parameter.name.as_str()) {
             continue;
@@ -144,16 +154,14 @@ pub(super) fn note_times_in_utc(operation: &Operation, details: &Details, matche
 }
 
 /// Tells the user that `--node` only chooses the receiver of a request whose `--nodes` was probably meant.
-pub(super) fn note_receiving_node(
+fn note_receiving_node(
     operation: &Operation,
     details: &Details,
     flags: &CommonFlags,
     matches: &ArgMatches,
 ) {
     let Some(node) = &flags.request.node else { return };
-    let Some(nodes) = details.parameter("nodes").filter(|_| operation.is_built_in()) else {
-        return;
-    };
+    let Some(nodes) = details.parameter("nodes") else { return };
     let is_typed = matches.value_source(&parameters::id(nodes)) == Some(ValueSource::CommandLine);
     // A file may have the nodes. Beside a parameter `node`, the receiver has a flag that nobody mistakes.
     if !is_typed && flags.request.file.is_none() && details.parameter("node").is_none() {

@@ -61,7 +61,7 @@ pub(super) fn report(
 }
 
 /// Returns true if a document such as a backup has gone to a terminal. A change is not to be repeated for its answer.
-fn is_unsaved_document(call: &Call<'_>, schema: &SchemaView<'_>) -> bool {
+pub(super) fn is_unsaved_document(call: &Call<'_>, schema: &SchemaView<'_>) -> bool {
     is_document(schema)
         && call.details.effect() == Effect::Reads
         && call.flags.output.output == Format::Json

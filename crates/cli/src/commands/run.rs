@@ -12,10 +12,7 @@ use super::{
     batches::Batches,
     body,
     call::Call,
-    checks::{
-        follows_run, missing, note_receiving_node, note_times_in_utc, refuse_ignored_flags,
-        settle_output,
-    },
+    checks::{follows_run, missing, note_likely_mistakes, refuse_ignored_flags, settle_output},
     confirm::{confirm, is_to_be_confirmed},
     connect::{Connection, connect},
     experiment,
@@ -60,8 +57,7 @@ pub(crate) async fn run(
         None => {}
     }
     refuse_ignored_flags(operation, &details, &flags)?;
-    note_times_in_utc(operation, &details, matches);
-    note_receiving_node(operation, &details, &flags, matches);
+    note_likely_mistakes(operation, &details, &flags, matches);
     let document = experiment::document(&details, matches, &mut flags)?;
     let (request, arguments::Body { value: mut body, long_list, source, files }) =
         arguments::request(catalogue, &details, matches, &flags.request)?;
