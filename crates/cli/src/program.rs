@@ -61,9 +61,12 @@ pub fn run(program: &Command, arguments: &[OsString]) -> ExitCode {
     let explain = |failure| explain_missing_token(failure, arguments);
     let code = match chosen(program, &catalogue, &matches) {
         Some((operation, matches)) => {
-            if parsed.is_guessed && io::stderr().is_terminal() {
-                let typed = words_after_program(arguments);
-                say(format_args!("{}", commands::guess::note(operation, &typed, &parsed.words)));
+            let typed = words_after_program(arguments);
+            if parsed.is_guessed
+                && io::stderr().is_terminal()
+                && let Some(note) = commands::guess::note(operation, &typed, &parsed.words)
+            {
+                say(format_args!("{note}"));
             }
             let running = commands::run_operation(program, &catalogue, operation, matches);
             let done = runtime.block_on(running);

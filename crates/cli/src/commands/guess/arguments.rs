@@ -49,7 +49,9 @@ pub(super) fn corrected(
         without_needless(operation, words, name_length, unknown)
             .or_else(|| without_needless_value(operation, words, unknown))
     };
-    if unknown.starts_with('-') {
+    if unknown == flags::FIELD_SELECTOR {
+        flags::with_selected_fields(command, words)
+    } else if unknown.starts_with('-') {
         flags::with_known_flag(command, words, unknown).or_else(without_needless)
     } else {
         without_needless().or_else(|| with_flag_for_values(commands, words, name_length))
@@ -81,10 +83,16 @@ fn without_needless(
     let is_read = operation.details().effect() == Effect::Reads;
     let is_needless = (is_read && NEEDLESS_FLAGS.contains(&unknown))
         || (operation.name == "supervisor.drain" && NEEDLESS_IN_DRAIN.contains(&unknown))
+        || (index == name_length && operation.name == "cluster.findings" && is_alert_id(unknown))
         || (index == name_length && NEEDLESS_WORDS.contains(&(operation.name.as_str(), unknown)));
     let mut corrected = words.to_vec();
     corrected.remove(index);
     (is_needless && operation.is_built_in()).then_some(corrected)
+}
+
+/// Returns true for a word such as `crash_loop:Fragile`, which names a finding, too.
+pub(super) fn is_alert_id(word: &str) -> bool {
+    word.starts_with(|letter: char| letter.is_ascii_lowercase()) && word.contains(':')
 }
 
 /// Leaves out a flag with its value: the limit of a list that is always whole, or the order that events have anyway.

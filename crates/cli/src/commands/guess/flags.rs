@@ -44,6 +44,13 @@ const FLAGS: &[(&str, &[&str])] = &[
 /// Guessed values of flags with the choices that they mean. A guess also takes the beginning of a choice.
 const CHOICES: [(&str, &str); 1] = [("cpu", "busy")];
 
+/// The flag of kubectl that filters a list, as in `node=b,status=running`.
+pub(super) const FIELD_SELECTOR: &str = "--field-selector";
+
+/// The fields of kubectl that have another name here.
+const FIELDS: [(&str, &str); 3] =
+    [("metadata.name", "name"), ("spec.nodeName", "node"), ("status.phase", "status")];
+
 /// A flag with its value in a command line, written as `--flag VALUE` or `--flag=VALUE`.
 pub(super) struct GivenFlag<'a> {
     pub(super) value: &'a str,
@@ -112,6 +119,21 @@ pub(super) fn with_known_flag(
         *value = choice;
     }
     Some(corrected)
+}
+
+/// Replaces a field selector by flags, if the command has a parameter for each of its fields.
+pub(super) fn with_selected_fields(command: &Command, words: &[String]) -> Option<Vec<String>> {
+    let given = GivenFlag::find(words, FIELD_SELECTOR)?;
+    let as_flag = |condition: &str| {
+        let (typed, value) = condition.split_once("==").or_else(|| condition.split_once('='))?;
+        let renamed = FIELDS.iter().find(|(of_kubectl, _)| *of_kubectl == typed);
+        let field = renamed.map_or(typed, |(_, field)| field);
+        let mut parameters =
+            command.get_arguments().filter(|arg| arg.get_help_heading() == Some("Parameters"));
+        parameters.any(|arg| arg.get_long() == Some(field)).then(|| format!("--{field}={value}"))
+    };
+    let flags: Vec<String> = given.value.split(',').map(as_flag).collect::<Option<_>>()?;
+    Some(given.replaced_by(&flags.iter().map(String::as_str).collect::<Vec<&str>>()))
 }
 
 /// Returns true if the word after `--json` names fields. Any other word may be a value of the command.

@@ -96,30 +96,35 @@ pub(crate) fn corrected(
     arguments::corrected(commands, words, argument)
 }
 
-/// Says which command a guess runs, and what it does differently. The values are left out, because they may be secret.
-pub(crate) fn note(operation: &Operation, typed: &[String], understood: &[String]) -> String {
+/// Says which command a guess runs, and what it does differently; `None` if that is no news. The values are left out, because
+/// they may be secret.
+pub(crate) fn note(
+    operation: &Operation,
+    typed: &[String],
+    understood: &[String],
+) -> Option<String> {
     let command = &operation.command;
-    if flags::has_dropped_fields(typed, understood) {
-        return format!(
-            "understood as `{command} --output json`, which has all fields; for a table of some, use `--columns NAMES`"
-        );
-    }
     let has_limit = |words: &[String]| {
         arguments::LIMIT_FLAGS.iter().any(|flag| flags::GivenFlag::find(words, flag).is_some())
     };
-    if has_limit(typed) && !has_limit(understood) && !operation.details().is_stream {
-        return format!("understood as `{command}`, which has no limit and lists all");
-    }
-    if operation.name == "supervisor.inspect_child" && typed.iter().any(|word| word == "children") {
-        return format!(
-            "understood as `{command}`; for the children of an actor, use `actor list --supervisor NAME`"
-        );
-    }
-    // A name after `logs` is taken for an actor, but may have been meant as a node.
-    if operation.tag() == "log" && understood.iter().any(|word| word == "--actor") {
-        return format!("understood as `{command} --actor NAME`; for a node, use `--node NAME`");
-    }
-    format!("understood as `{command}`")
+    let is_dropped_id = |word: &String| arguments::is_alert_id(word) && !understood.contains(word);
+    let meaning = if flags::has_dropped_fields(typed, understood) {
+        format!(
+            "`{command} --output json`, which has all fields; for a table of some, use `--columns NAMES`"
+        )
+    } else if has_limit(typed) && !has_limit(understood) && !operation.details().is_stream {
+        format!("`{command}`, which has no limit and lists all")
+    } else if operation.name == "cluster.findings" && typed.iter().any(is_dropped_id) {
+        format!("`{command}`, which shows that finding among all others")
+    } else if operation.tag() == "log" && understood.iter().any(|word| word == "--actor") {
+        // A name after `logs` is taken for an actor, but may have been meant as a node.
+        format!("`{command} --actor NAME`; for a node, use `--node NAME`")
+    } else if typed.starts_with(&command.words()) {
+        return None;
+    } else {
+        format!("`{command}`")
+    };
+    Some(format!("understood as {meaning}"))
 }
 
 /// A command line, divided at its first flag.

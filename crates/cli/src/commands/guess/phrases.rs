@@ -11,6 +11,12 @@ const VALUE: &str = "VALUE";
 /// The command for the recent events. They come as a stream, which has no end of its own.
 const EVENTS: &str = "cluster activity";
 
+/// The command for the children of an actor. Without the name of one, the children of the cluster are meant.
+const CHILDREN: &str = "actor list --supervisor VALUE";
+
+/// The command for the tree below an actor, or for all trees.
+const TREES: &str = "supervisor trees --root VALUE";
+
 /// Typed phrases with their commands. The first phrase that fits wins.
 ///
 /// In a phrase of two words, the first word may also be typed as a synonym, and the two in either order. The second word is
@@ -21,14 +27,14 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor rm", "actor stop"),
     ("actor logs", "log search --actor VALUE"),
     ("actor log", "log search --actor VALUE"),
-    ("actor children", "actor list --supervisor VALUE"),
+    ("actor children", CHILDREN),
     ("actor events", "actor history"),
     ("actor mailbox", "actor show"),
     ("actor move", "child move"),
     ("actor restarts", "actor failures --name VALUE"),
     ("actor stats", "actor show"),
     ("actor top", "health top"),
-    ("actor tree", "supervisor trees"),
+    ("actor tree", TREES),
     ("alert silence", "silence create --alert"),
     ("alert mute", "silence create --alert"),
     ("all get", "actor list"),
@@ -61,6 +67,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("link cut", "fault inject"),
     ("fault clear", "fault end"),
     ("fault cut", "fault inject"),
+    ("fault delete", "fault end"),
     ("fault partition", "fault inject"),
     ("node drain", "supervisor drain"),
     ("node logs", "log search --node VALUE"),
@@ -74,12 +81,14 @@ const PHRASES: &[(&str, &str)] = &[
     ("profile cpu", "profile create --kind cpu"),
     ("registry get", "registry list --name VALUE"),
     ("registry lookup", "registry list --name VALUE"),
-    ("supervision tree", "supervisor trees"),
-    ("supervisor tree", "supervisor trees"),
+    ("supervision tree", TREES),
+    ("supervisor tree", TREES),
     ("trace start", "trace create"),
-    ("tree get", "supervisor trees"),
+    ("tree get", TREES),
     ("voter get", "cluster quorum"),
     ("voter list", "cluster quorum"),
+    ("get children", CHILDREN),
+    ("list children", CHILDREN),
     ("backup take", "backup create"),
     ("run cancel", "operation cancel-run"),
     ("run view", "operation show-run"),
@@ -92,7 +101,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("health", "status"),
     ("logs", "log search --actor VALUE"),
     ("ps", "actor list"),
-    ("tree", "supervisor trees"),
+    ("tree", TREES),
     ("uncordon", "supervisor undrain"),
     ("use-context", "context use"),
     ("version", "--version"),
@@ -132,7 +141,8 @@ pub(super) fn translated(commands: Commands<'_>, typed: &Typed) -> Option<Vec<St
     let exact_length = commands.named_exactly(&typed.names).map_or(0, |(_, length)| length);
     PHRASES.iter().find_map(|(phrase, command)| {
         let length = phrase.split(' ').count();
-        let fits = length > exact_length && begins_with(commands, typed, phrase);
+        let lacks_actor = *command == CHILDREN && typed.names.len() == length;
+        let fits = length > exact_length && !lacks_actor && begins_with(commands, typed, phrase);
         let is_meant =
             fits && is_arsenals(commands, command) && !names_own_group(commands, typed, length);
         is_meant.then(|| filled(command, typed, length))
@@ -217,11 +227,22 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
         words.remove(index);
         words.splice(1..2, [String::from("follow")]);
         // The value may follow the flag: `logs -f stock`.
-        if words.get(2).is_some_and(|word| !word.starts_with('-')) {
-            words.insert(2, String::from("--actor"));
+        if let Some(value) = words.get(2).filter(|word| !word.starts_with('-')) {
+            let filter = log_filter(value);
+            words.splice(2..3, filter);
         }
     }
     words
+}
+
+/// Returns the flag and the name for the subject of a log: `node/b`, `actor/stock` or `stock`.
+fn log_filter(subject: &str) -> [String; 2] {
+    let filter = match subject.split_once('/') {
+        Some(("node", name)) => ["--node", name],
+        Some(("actor" | "pod", name)) => ["--actor", name],
+        Some(_) | None => ["--actor", subject],
+    };
+    filter.map(str::to_owned)
 }
 
 /// Returns the command line for the events of the actor or node that `--for` names, as in `--for actor/stock`.

@@ -94,6 +94,15 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("alert ack x -m mine", "alert acknowledge x --note mine"),
         ("drain c --force", "supervisor drain c --yes"),
         ("fault inject partition --nodes a,b", "fault inject --between a,b"),
+    ] {
+        assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
+    }
+}
+
+#[test]
+fn filters_and_subjects_are_translated_or_left_out() {
+    let catalogue = Catalogue::built_in();
+    for (typed, meant) in [
         ("silence create x --comment why", "silence create --alert=x --reason why"),
         ("trace list -L 10", "trace list"),
         ("finding list --limit=5", "findings"),
@@ -101,6 +110,14 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
         ("events --for actor/stock -o json", "actor history stock -o json"),
         ("events --for=node/b -w", "cluster activity --node b --replay=20"),
         ("actor children shop", "actor list --supervisor shop"),
+        ("get children shop", "actor list --supervisor shop"),
+        ("get child visits", "child show visits"),
+        ("logs -f node/b --since=5m", "log follow --node b --since=5m"),
+        ("logs -f mailer/1", "log follow --actor mailer/1"),
+        ("get pods --field-selector spec.nodeName=b,type==A", "actor list --node=b --type=A"),
+        ("finding view crash_loop:Fragile", "findings"),
+        ("delete faults --all", "fault end --all"),
+        ("tree actor shop", "supervisor trees --root shop"),
     ] {
         assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
     }
@@ -178,13 +195,14 @@ fn the_note_says_what_a_guess_has_left_out() {
     let note_for = |line: &str| {
         let understood = words_of(&understood_with(&catalogue, line).unwrap());
         let operation = typed_operation(&catalogue, &understood).unwrap();
-        note(operation, &words_of(line), &understood)
+        note(operation, &words_of(line), &understood).unwrap_or_default()
     };
     assert!(note_for("actor list --json name,node").contains("which has all fields"));
-    assert_eq!(note_for("actor list --json"), "understood as `actor list`");
-    assert_eq!(note_for("actor show --json stock"), "understood as `actor show`");
+    assert_eq!(note_for("get actors --json"), "understood as `actor list`");
+    assert_eq!(note_for("actor show --json stock"), "");
     assert!(note_for("trace list -L 10").ends_with("has no limit and lists all"));
-    assert_eq!(note_for("actor list -L 10"), "understood as `actor list`");
+    assert_eq!(note_for("actor list -L 10"), "");
+    assert!(note_for("finding view link_cut:b-c").ends_with("among all others"));
 }
 
 #[test]
@@ -227,6 +245,8 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
         "trace off",
         "get events --sort-by=.reason",
         "trace list --limit few",
+        "get actors --field-selector node!=b",
+        "findings 10:30",
         "alert list --state closed",
         "actor stop stock --grace-period=30",
     ] {
