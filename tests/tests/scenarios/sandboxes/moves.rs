@@ -4,7 +4,10 @@ use std::time::Duration;
 
 use arsenal_cluster::node::Node;
 use serde_json::{Value, json};
-use tokio::{join, time::sleep};
+use tokio::{
+    join,
+    time::{Instant, sleep},
+};
 
 use super::{Lab, PATIENCE, SANDBOXES, definition};
 use crate::{
@@ -103,4 +106,31 @@ fn a_node_that_leaves_during_a_start_is_unavailable_and_has_no_conflict() {
     let refusal = lab.0.ask(0, PATIENCE, create_and_leave).unwrap();
     assert_eq!(refusal.code(), "node_unavailable", "{}", refusal.body);
     assert_eq!(refusal.body["failures"][0]["node"], "a", "{}", refusal.body);
+}
+
+/// The node ends only after it has answered, and refuses all changes until then.
+#[test]
+fn a_node_that_leaves_does_not_wait_for_a_share_that_it_will_not_start() {
+    let mut lab = Lab::start();
+    let id = lab.create(1, definition(1, &json!({ "nodes": ["b"] })));
+    let report = Request::get(format!("/api/v1/cluster/nodes/a/sandbox-shares/{id}"));
+    let request = http_request(&report);
+    let leaves_after = Duration::from_millis(200);
+    let ask_and_leave = |node: &Node| {
+        let asking = answer(node, request);
+        let leaving = node.leave_within(PATIENCE);
+        let timed_answer = async {
+            let asked_at = Instant::now();
+            let refusal = asking.await;
+            (refusal, asked_at.elapsed())
+        };
+        let leaving_later = async move {
+            sleep(leaves_after).await;
+            leaving.await;
+        };
+        async { join!(timed_answer, leaving_later).0 }
+    };
+    let (refusal, virtual_time) = lab.0.ask(0, PATIENCE, ask_and_leave).unwrap();
+    assert_eq!(refusal.code(), "node_unavailable", "{}", refusal.body);
+    assert!((leaves_after..leaves_after * 2).contains(&virtual_time), "{virtual_time:?}");
 }

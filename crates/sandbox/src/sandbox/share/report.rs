@@ -138,14 +138,16 @@ async fn until_found<T>(
     let found = async {
         loop {
             if let Some(found) = look() {
-                return found;
+                return Ok(found);
+            }
+            // A node that leaves starts no share, and cannot end until it has answered.
+            if let Some(leaving) = sandboxes.node.refusal_of_leaving() {
+                return Err(leaving);
             }
             tokio::time::sleep(LOOK_EVERY).await;
         }
     };
-    // A node that leaves starts no share.
-    let missing = |_elapsed| sandboxes.node.refusal_of_leaving().unwrap_or_else(|| gone(sandbox));
-    timeout(time.min(STARTED_WITHIN), found).await.map_err(missing)
+    timeout(time.min(STARTED_WITHIN), found).await.unwrap_or_else(|_elapsed| Err(gone(sandbox)))
 }
 
 fn gone(sandbox: &SandboxId) -> OperationError {
