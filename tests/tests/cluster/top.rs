@@ -113,6 +113,29 @@ fn a_backup_at_a_terminal_says_how_to_save_it() {
 }
 
 #[test]
+fn ids_of_actors_at_a_terminal_say_how_to_get_the_names() {
+    if Command::new("tmux").arg("-V").output().is_err() {
+        skip("the hint at the names of actors", "tmux");
+        return;
+    }
+    let cluster = Cluster::start(1);
+    let run = |line: &str| command(&cluster, line).output().unwrap();
+    assert!(run("actor start --blueprint counter --name visits").status.success());
+    let in_script = run("actor list --name visits -o name");
+    assert!(in_script.status.success() && in_script.stderr.is_empty(), "{in_script:?}");
+    let names = run("actor list --name visits --columns name --no-headers");
+    assert_eq!(String::from_utf8_lossy(&names.stdout), "visits\n");
+
+    let node = cluster.node("a");
+    let variables =
+        format!("ARSENAL_SERVER=http://{} ARSENAL_TOKEN={}", node.address(), node.token());
+    let terminal = Terminal::open("ids");
+    terminal.types(&format!("clear; {variables} {PROGRAM} actor list -o name --no-pager"));
+    terminal.presses("Enter");
+    terminal.shows("so these are ids");
+}
+
+#[test]
 fn one_page_is_printed_for_the_address_of_the_dashboard_and_its_reader_may_leave() {
     let cluster = Cluster::start(1);
     let top = |path: &str| {

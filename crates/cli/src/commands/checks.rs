@@ -1,5 +1,7 @@
 //! Checks the flags of a command against its operation, before any request is sent.
 
+use std::io::{self, IsTerminal as _};
+
 use arsenal_core::{effect::Effect, schema::SchemaView, time_text::lacks_offset};
 use clap::{ArgMatches, parser::ValueSource};
 
@@ -131,6 +133,7 @@ pub(super) fn note_likely_mistakes(
     if operation.is_built_in() {
         note_times_in_utc(details, matches);
         note_receiving_node(operation, details, flags, matches);
+        note_ids_of_actors(operation, flags);
     }
 }
 
@@ -150,6 +153,16 @@ fn note_times_in_utc(details: &Details, matches: &ArgMatches) {
                 "--{flag} is read as UTC; for another time zone, add its offset, such as +01:00"
             ));
         }
+    }
+}
+
+/// Tells a user at a terminal how to get the names of actors. A pipe needs no hint, because other commands take the ids.
+fn note_ids_of_actors(operation: &Operation, flags: &CommonFlags) {
+    let prints_ids = operation.name == "process.list" && flags.output.output == Format::Name;
+    if prints_ids && io::stdout().is_terminal() {
+        say(format_args!(
+            "not every actor has a name, so these are ids; for the names, use `--columns name --no-headers`"
+        ));
     }
 }
 

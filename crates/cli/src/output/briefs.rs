@@ -212,10 +212,20 @@ impl Fields<'_> {
     }
 
     fn ended_faults(&mut self) -> Vec<String> {
-        if !self.take_if_empty("ended") {
-            return Vec::new();
+        let mut sentences = Vec::new();
+        if self.take_if_empty("ended") {
+            sentences.push(String::from(
+                "No cut was ended. If an experiment was running, it is stopped.",
+            ));
         }
-        vec![String::from("No cut was ended. If an experiment was running, it is stopped.")]
+        let unreached = cell(&self.take("unreached"));
+        sentences.extend(unless_empty(&unreached, |nodes| {
+            format!(
+                "No node reaches {nodes}. Links that are cut there stay cut until their time is over, \
+                 which `fault list` shows."
+            )
+        }));
+        sentences
     }
 
     fn distribution(&mut self) -> Vec<String> {
@@ -325,6 +335,18 @@ mod tests {
             "No problem was found. Looked at 1 actor on 2 nodes. No answer came from c. \
              Not measured: a mailbox. OBSERVE IT."
         );
+    }
+
+    #[test]
+    fn cuts_that_were_out_of_reach_are_said_to_end_by_themselves() {
+        let (rest, sentences) = brief("fault.delete", json!({ "ended": [], "unreached": ["b"] }));
+        assert_eq!(rest, json!({}));
+        assert_eq!(
+            sentences,
+            "No cut was ended. If an experiment was running, it is stopped. No node reaches b. \
+             Links that are cut there stay cut until their time is over, which `fault list` shows."
+        );
+        assert_eq!(brief("fault.delete", json!({ "ended": [1], "unreached": [] })).1, "");
     }
 
     #[test]

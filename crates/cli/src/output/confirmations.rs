@@ -15,6 +15,8 @@ pub(super) fn of(operation: &str, answer: &Tree) -> Option<Vec<String>> {
                 "Drained: {nodes}. `child list` shows where the children run. Actors that are neither children nor entities stay."
             ),
         },
+        // The answer has the child as it was, which reads as if it still ran.
+        "supervisor.terminate_child" => format!("The child {} is deleted.", text("name")),
         "trouble.delete" => String::from("The sample problems have ended."),
         _ => return None,
     };
@@ -42,5 +44,12 @@ mod tests {
             json!([{ "target": "a", "error": null }, { "target": "b", "error": "status 500" }]);
         let sentences = of("alert.test", &serde_json::from_value(answer).unwrap()).unwrap();
         assert_eq!(sentences, ["Delivered to a.", "Not delivered to b: status 500"]);
+    }
+
+    #[test]
+    fn a_deleted_child_is_not_shown_as_running() {
+        let answer = serde_json::from_value(json!({ "name": "visits", "state": "running" }));
+        let sentences = of("supervisor.terminate_child", &answer.unwrap()).unwrap();
+        assert_eq!(sentences, ["The child visits is deleted."]);
     }
 }
