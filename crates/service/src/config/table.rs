@@ -103,7 +103,8 @@ pub const SETTINGS: &[Setting] = &[
         "audit",
         "MODE",
         "on: record changes, refusals and sign-ins in the data directory; strict: also refuse \
-         changes that cannot be recorded first; off [default: on]",
+         changes that cannot be recorded first; off. Without a cluster, the default applies \
+         only with --data-dir [default: on]",
     ),
     Setting::one(
         "audit-mib",
