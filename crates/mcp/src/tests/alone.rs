@@ -40,6 +40,12 @@ async fn copy(seconds: u64) -> Result<u64, OperationError> {
     if seconds == 0 { Err(OperationError::conflict("the disk is full")) } else { Ok(seconds) }
 }
 
+/// Lists zones.
+#[operation(get, "/api/v1/zones", name = "zone.list")]
+async fn zones() -> Result<Vec<String>, OperationError> {
+    Ok(Vec::new())
+}
+
 struct Program {
     catalogue: Catalogue,
     profile: CheckedProfile,
@@ -86,6 +92,13 @@ async fn nothing_of_a_cluster_is_offered() {
     for word in ["cluster", "node", "process", "diagnose"] {
         assert!(!all.contains(word), "{word}: {all}");
     }
+}
+
+#[tokio::test]
+async fn the_tools_of_the_program_come_before_built_in_ones() {
+    let tools = Program::with(&["file", "zone"]).toolbox().list();
+    let names: Vec<&str> = tools.iter().map(|tool| &*tool.name).collect();
+    assert_eq!(names[..4], ["file_copy", "file_list", "zone_list", "operation_cancel_run"]);
 }
 
 #[tokio::test]

@@ -22,7 +22,7 @@ pub(crate) use self::{
     run::call,
 };
 
-use arsenal_core::described::DescribedOperation;
+use arsenal_core::{described::DescribedOperation, lean::SharedSort as _};
 use rmcp::model::Tool;
 
 use crate::{catalogue::Catalogue, profile::CheckedProfile};
@@ -63,15 +63,19 @@ impl Toolbox<'_> {
         (tools.len() == admitted.len()).then_some(tools)
     }
 
-    /// Returns a tool for each operation that the profile chooses.
+    /// Returns a tool for each operation that the profile chooses. Those of the program come first, because the end of a
+    /// long list is left out.
     fn operation_tools(self) -> Vec<Tool> {
         let Self { catalogue, profile } = self;
-        let chosen = catalogue.operations().iter().filter(|spec| profile.has_tool_for(spec));
+        let mut chosen: Vec<_> =
+            catalogue.operations().iter().filter(|spec| profile.has_tool_for(spec)).collect();
+        chosen.shared_sort_by_key(|spec| spec.is_built_in);
         // `a.b_c` and `a_b.c` have the same name as tools, and that name calls only the first of the two.
         let calls = |tool: &Tool, spec: &DescribedOperation| {
             catalogue.get(&tool.name).is_some_and(|first| first.name == spec.name)
         };
         chosen
+            .into_iter()
             .filter_map(|spec| own::tool(catalogue, spec).filter(|tool| calls(tool, spec)))
             .collect()
     }
