@@ -392,6 +392,20 @@ class AnyRactor(unittest.TestCase):
             with running("idle", data=data) as copy:
                 self.assertIn("another copy", copy.ask("GET", "/health/remedies")["blocked"])
 
+    def test_a_rule_acts_on_the_backlog_of_a_factory(self):
+        with tempfile.TemporaryDirectory() as data, running(data=data) as program:
+            program.ask("PUT", "/health/thresholds/alert_after_s", {"warning": 0, "critical": 0})
+            rule = {"when": {"code": "mailbox_growth"}, "steps": [{"call": "jam.clear"}]}
+            quick = {"mode": "act", "after_s": 0, "proof_s": 1}
+            program.ask("PUT", "/health/remedies/backlog", rule | quick)
+
+            def outcomes():
+                rows = program.ask("GET", "/health/remedy-attempts")
+                return {(row["target"].split("@")[0], row["outcome"]) for row in rows}
+
+            # The step does nothing for the factory, and the proof must notice that.
+            until("attempts", outcomes, lambda found: ("factory.chores", "not_helped") in found)
+
     def test_all_surfaces_are_in_the_router_of_the_program(self):
         with running("router", http="") as program:
             program.findings(TROUBLES)

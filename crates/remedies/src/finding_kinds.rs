@@ -13,6 +13,12 @@ pub(crate) const fn is_about_processes(code: FindingCode) -> bool {
     matches!(code.properties().subject, FindingSubject::RunningProcesses)
 }
 
+/// Returns true for the backlog of a factory. Its finding names the factory's own actor, which is ractor's and so is
+/// usually not observed.
+pub(crate) fn is_about_factory(finding: &Finding) -> bool {
+    finding.code == FindingCode::MailboxGrowth && subject_of(finding).starts_with("factory.")
+}
+
 /// Returns true for findings about actors that have failed, and so no longer run.
 pub(crate) const fn is_about_failed_actors(code: FindingCode) -> bool {
     matches!(code.properties().subject, FindingSubject::FailedActors)

@@ -17,7 +17,9 @@ use arsenal_node::{
 
 pub(crate) use self::{matching::NamedRule, target::is_node_target};
 use crate::{
-    finding_kinds::{is_about_absent_nodes, is_about_child, is_about_processes, subject_of},
+    finding_kinds::{
+        is_about_absent_nodes, is_about_child, is_about_factory, is_about_processes, subject_of,
+    },
     snapshot::{ClusterSnapshot, NodeState},
 };
 
@@ -44,7 +46,7 @@ pub(crate) struct Case<'a> {
 /// Returns the cases of a finding.
 ///
 /// A process that the snapshot does not describe has no case: the process has ended, or its node has
-/// not answered.
+/// not answered. A factory has a case on each of its nodes, whether or not its actor is described.
 pub(crate) fn cases_of<'a>(finding: &'a Finding, snapshot: &'a ClusterSnapshot) -> Vec<Case<'a>> {
     let running_processes =
         || finding.processes.iter().filter_map(|pid| snapshot.processes.get(pid));
@@ -60,7 +62,10 @@ pub(crate) fn cases_of<'a>(finding: &'a Finding, snapshot: &'a ClusterSnapshot) 
             members.min_by_key(|case| (case.has_irreplaceable_process(), case.target.clone()));
         return chosen.into_iter().collect();
     }
-    if is_about_processes(finding.code) && !finding.processes.is_empty() {
+    if is_about_processes(finding.code)
+        && !finding.processes.is_empty()
+        && !is_about_factory(finding)
+    {
         return running_processes().map(case_of_process).collect();
     }
     if finding.nodes.is_empty() {

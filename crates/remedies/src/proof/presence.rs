@@ -11,7 +11,8 @@ use crate::{
     attempt::{RemedyAttempt, RemedyOutcome},
     case::{Case, cases_of},
     finding_kinds::{
-        affected_process_count, is_about_absent_nodes, is_about_processes, is_same_kind,
+        affected_process_count, is_about_absent_nodes, is_about_factory, is_about_processes,
+        is_same_kind,
     },
     ledger::LedgerEntry,
     snapshot::ClusterSnapshot,
@@ -113,7 +114,10 @@ fn may_hide_process(
     attempt: &RemedyAttempt,
     snapshot: &ClusterSnapshot,
 ) -> bool {
-    if !is_about_processes(finding.code) || finding.actor_type != attempt.finding.actor_type {
+    if !is_about_processes(finding.code)
+        || is_about_factory(finding)
+        || finding.actor_type != attempt.finding.actor_type
+    {
         return false;
     }
     let described = finding.processes.iter().filter(|pid| snapshot.processes.contains_key(*pid));
