@@ -41,7 +41,8 @@ pub(super) async fn confirm(call: &Call<'_>, dry_run: Option<Tree>) -> Result<()
             format!("it removes something or changes the {subject}")
         };
         let hint = format!("{effect}; confirm it with --yes");
-        return Err(Failure::usage(format!("`{name}` was not run: {hint}")));
+        let alternative = gentler_way(call).map_or_default(|way| format!("\n{way}"));
+        return Err(Failure::usage(format!("`{name}` was not run: {hint}{alternative}")));
     }
     let dry_run = match dry_run {
         Some(dry_run) => dry_run,
@@ -53,13 +54,19 @@ pub(super) async fn confirm(call: &Call<'_>, dry_run: Option<Tree>) -> Result<()
     if let Some(warning) = loss_by(call.operation) {
         say(format_args!("{warning}"));
     }
-    // In Kubernetes, a drained node stays in its cluster.
-    if call.operation.name == "node.drain" && call.operation.is_built_in() {
-        say(format_args!("To keep the node and only move its children, use `supervisor drain`."));
+    if let Some(way) = gentler_way(call) {
+        say(format_args!("{way}"));
     }
     drop(write!(io::stderr().lock(), "{}", question(call, &dry_run)));
     let answer = read_line().await.trim().to_ascii_lowercase();
     if answer == "y" || answer == "yes" { Ok(()) } else { Err(Failure::failed("not run")) }
+}
+
+/// Returns a sentence that names a harmless command which the user may have meant.
+fn gentler_way(call: &Call<'_>) -> Option<&'static str> {
+    // In Kubernetes, a drained node stays in its cluster.
+    let is_leaving = call.operation.name == "node.drain" && call.operation.is_built_in();
+    is_leaving.then_some("To keep the node and only move its children, use `supervisor drain`.")
 }
 
 /// Returns the question, which names the request and the nodes and the cluster on which it would run.

@@ -97,6 +97,9 @@ fn a_guess_and_an_old_name_give_the_answer_of_the_command() {
     let refusal = command(&cluster, "kill node a").output().unwrap();
     assert_eq!(refusal.status.code(), Some(2));
     assert!(String::from_utf8(refusal.stderr).unwrap().contains(" node leave "));
+    let unconfirmed = command(&cluster, "node drain a").output().unwrap();
+    assert_eq!(unconfirmed.status.code(), Some(2));
+    assert!(String::from_utf8(unconfirmed.stderr).unwrap().contains("`supervisor drain`"));
     let without_verb = command(&cluster, "backup -o saved.json").output().unwrap();
     assert_eq!(without_verb.status.code(), Some(2));
     assert!(String::from_utf8(without_verb.stderr).unwrap().contains(" backup` has create, "));
