@@ -1,6 +1,6 @@
 //! Log lines at the start of a node: its addresses, and settings that need attention.
 
-use std::net::SocketAddr;
+use std::{collections::BTreeMap, net::SocketAddr};
 
 use arsenal_cluster::{membership::Electorate, network::Peer};
 use arsenal_core::{name::NodeName, registry::Registry};
@@ -29,6 +29,14 @@ pub(crate) fn tell_addresses(config: &ServeConfig, me: &Peer, http: SocketAddr) 
         config.service.scheme(),
         me.address
     );
+}
+
+/// Logs the labels by which children are placed, so that a misspelled one can be found.
+pub(crate) fn tell_labels(labels: &BTreeMap<String, String>) {
+    if !labels.is_empty() {
+        let pairs: Vec<_> = labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
+        tracing::info!("this node has the labels {}", pairs.join(", "));
+    }
 }
 
 /// Logs the packages with operations. If a crate is missing here, the linker has dropped it: see

@@ -54,7 +54,8 @@ use crate::{
     known_peers::KnownPeers,
     lifeline::parent_is_gone,
     notices::{
-        tell_addresses, tell_chosen_voters, tell_packages, warn_of_exposure, warn_of_second_secret,
+        tell_addresses, tell_chosen_voters, tell_labels, tell_packages, warn_of_exposure,
+        warn_of_second_secret,
     },
     routes::{Switched, answered_by, readiness, readiness_of, routes, switched},
 };
@@ -143,6 +144,9 @@ async fn run(
             .collect(),
     };
     tell_addresses(config, started.network.me(), http);
+    if let Some(member) = started.node.parts().services.get::<Arc<ClusterNode>>() {
+        tell_labels(&member.card().placement_labels());
+    }
     if let Err(error) = readiness(&started.node) {
         tracing::warn!("this node refuses mutating requests for now: {error}");
     }

@@ -60,6 +60,21 @@ fn a_node_serves_its_pages_and_keeps_its_credentials() {
 }
 
 #[test]
+fn a_node_logs_its_labels() {
+    let folder = tempfile::tempdir().unwrap();
+    let [http, listen] = free_ports();
+    let arguments = arguments(folder.path(), http, listen);
+    let labels = ["--label", "disk=ssd", "--zone", "eu"];
+    let arguments: Vec<&str> = arguments.iter().map(String::as_str).chain(labels).collect();
+    let mut node = Program::start(&arguments);
+    until("the node is ready", || get(http, "/readyz").starts_with("HTTP/1.1 200"));
+    node.terminate();
+    assert_eq!(node.exit_code(), Some(0));
+    let log = node.errors();
+    assert!(log.contains("this node has the labels disk=ssd, zone=eu"), "{log}");
+}
+
+#[test]
 #[cfg(target_os = "linux")]
 fn a_log_that_cannot_be_written_ends_nothing() {
     let folder = tempfile::tempdir().unwrap();
