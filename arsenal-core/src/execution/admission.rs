@@ -139,7 +139,8 @@ pub(crate) fn count_attempt(spec: &'static OperationSpec, context: &NodeContext)
 
 fn crowded(spec: &OperationSpec, place: &str) -> OperationError {
     let count = spec.limits.concurrency.unwrap_or_default();
-    let detail = format!("`{}` runs at most {count} times at once on {place}", spec.name);
+    let name = spec.name;
+    let detail = format!("`{name}` has reached its limit of concurrent calls ({count}) on {place}");
     OperationError::new(Code::Overloaded, detail)
-        .suggest("try again when one of these calls has finished")
+        .suggest("try again when a running call has finished")
 }
