@@ -79,9 +79,12 @@ export function returnFromSignOn(root) {
   return isSameDocument;
 }
 
+/** Renders a text so that a line can break after each `::`, and need not break within a name. @param {string} text */
+export const rustPath = (text) => text.split(/(?<=::)/).map((part, index) => (index > 0 ? html`<wbr>${part}` : part));
+
 /** Renders a text of the server, with the parts in backticks as code. @param {string | null | undefined} text */
 export const prose = (text) =>
-  (text ?? "").split("`").map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
+  (text ?? "").split("`").map((part, index) => (index % 2 ? html`<code>${rustPath(part)}</code>` : part));
 
 /** Says whether an operation ran on a node that has failed. @param {string} ran */
 function ranInWords(ran) {

@@ -156,6 +156,8 @@ function choice(options, schema, place) {
   };
 }
 
+const KIND_HINTS = { integer: "A whole number", number: "A number", text: "Text" };
+
 /**
  * An input for text or a number. Known values are offered.
  * @param {Schema} schema @param {Place} place @param {"integer" | "number"=} kind @returns {Field}
@@ -167,7 +169,8 @@ function line(schema, place, kind) {
   const listId = source ? `offers-${made++}` : null;
   const isOpen = cell(false); // values are requested when the input gets the focus
   const { id, label, about } = told(place);
-  const hint = schema.default ?? schema.examples?.[0] ?? "";
+  // An input without an id has no visible label, so it says what it takes.
+  const hint = schema.default ?? schema.examples?.[0] ?? (place.id ? "" : KIND_HINTS[kind ?? "text"]);
   const isEmptyAllowed = !kind && place.isRequired && !place.id && !schema.minLength;
   const input = (/** @type {any} */ event) => {
     text.value = event.target.value;

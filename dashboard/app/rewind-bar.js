@@ -81,8 +81,10 @@ export function rewindBar() {
   return html`
     <div class="banner past" role="group" aria-label="Past moment">
       <b>Past</b><span role="status" class="when">${() => clock(past.value ?? 0)}</span><span class="ago">${() => (isForgotten.value ? "not remembered" : `${ago(past.value, present.value)} ago`)}</span>
-      ${stepButton(-60, "−1 min", "One minute earlier")}${stepButton(-10, "−10 s", "Ten seconds earlier")}
-      ${stepButton(10, "+10 s", "Ten seconds later")}${stepButton(60, "+1 min", "One minute later")}
+      <div class="time-steps">
+        ${stepButton(-60, "−1 min", "One minute earlier")}${stepButton(-10, "−10 s", "Ten seconds earlier")}
+        ${stepButton(10, "+10 s", "Ten seconds later")}${stepButton(60, "+1 min", "One minute later")}
+      </div>
       <button hidden=${() => !isForgotten.value} @click=${() => go(first())}>Go to the first moment</button>
       <a hidden=${() => !hasProfiles.value || isForgotten.value} href=${() => link("profiles", { moment: atPast.value })} title="The CPU profile of this moment">What ran</a>
       <button class="now-again" @click=${back}>Back to now</button>

@@ -1,6 +1,6 @@
 /** Renders the source lines at which a handler waits. The functions of the program come first. */
 import { linkInto } from "./clusters/chosen.js";
-import { prose } from "./parts.js";
+import { prose, rustPath } from "./parts.js";
 import { link, place } from "./place.js";
 import { html } from "./view.js";
 
@@ -14,7 +14,7 @@ const ACTIVITY_TEXTS = { blocked: "blocks its thread", computing: "computes", un
  * @param {import("./types.d.ts").StackFrame} frame
  */
 const frameRow = ({ function: name, file, line, is_own }) =>
-  html`<li data-own=${is_own}><code>${name}</code> ${file && line ? html`<code class="line">${file}:${line}</code>` : null}</li>`;
+  html`<li data-own=${is_own}><code>${rustPath(name)}</code> ${file && line ? html`<code class="line">${file}:${line}</code>` : null}</li>`;
 
 /**
  * Returns the link that opens an actor.

@@ -54,7 +54,7 @@ export function messagesPage() {
         <p class="note" hidden=${() => omitted() === 0}>${() => many(omitted(), "more row")}. Choose a type to see them.</p>
       </div>
       <div class="busiest" hidden=${() => busiest().length === 0}>
-        <h2>Busiest actors</h2>
+        <h2>Actors that get the most</h2>
         <ol>${each(busiest, ({ pid }) => pid, busyRow)}</ol>
       </div>
     </section>`;

@@ -1,7 +1,7 @@
 /** The view of one profile: its flame graph, its top functions, and its differences from a baseline. */
 import { call, lookedAt, Problem, withQuery } from "../api.js";
 import { clock, count, many, span } from "../format.js";
-import { mark, prose, trouble } from "../parts.js";
+import { mark, prose, rustPath, trouble } from "../parts.js";
 import { choose, link, place } from "../place.js";
 import { hasCluster } from "../size.js";
 import { cell, computed, effect, html, onEnd, steady, untracked } from "../view.js";
@@ -124,7 +124,9 @@ function coverage({ started_at, duration_ms, nodes, failures, notes = [], kind }
     kind !== "busy" && many(sum("samples"), "sample"),
     sum("incomplete") > 0 && `${count(sum("incomplete"))} incomplete`,
     sum("lost") > 0 &&
-      `${count(sum("lost"))} ${kind === "waits" ? "more waits ended too soon or did not answer" : "lost"}`,
+      (kind === "waits"
+        ? `${many(sum("lost"), "more wait")} ended too soon or did not answer`
+        : `${count(sum("lost"))} lost`),
   ];
   const gaps = [...failures.map(({ node, detail }) => `The profile lacks node ${node}: ${detail}.`), ...notes];
   return html`<p class="note">${parts.filter(Boolean).join(", ")}</p>${gaps.map((text) => html`<p class="notice">${mark("warning", "partial")}<span>${prose(text)}</span></p>`)}`;
@@ -226,7 +228,7 @@ const baselineChoice = ({ id, kind, nodes }, summaries) =>
 
 /** Renders the name of a function as a link to the graph of its callers. @param {string} name */
 const callersLink = (name) =>
-  html`<a data-row title="Show its callers" href=${() => link(place.value.page, { ...query(), callers: name })}><bdi>${name}</bdi></a>`;
+  html`<a data-row title="Show its callers" href=${() => link(place.value.page, { ...query(), callers: name })}><bdi>${rustPath(name)}</bdi></a>`;
 
 /**
  * Renders the table of the top functions, or of the actors if the profile has no functions.
