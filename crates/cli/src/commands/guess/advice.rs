@@ -16,16 +16,31 @@ struct Advice {
     sentence: &'static str,
 }
 
-const ADVICE: [Advice; 9] = [
+const ADVICE: [Advice; 12] = [
     Advice {
         typed: &["--jq", "--template", "-q", "custom-columns", "go-template", "jsonpath"],
         needs: "api",
         sentence: "To choose fields, use `--columns` or `--output name`, or pipe `--output json` into jq.",
     },
     Advice {
-        typed: &["backup create"],
+        typed: &["backup create", "backup -o", "backup --output"],
         needs: "backup create",
-        sentence: "The backup is the output of this command. To save it, append `> FILE`.",
+        sentence: "A backup is the output of its command. To save one, run `backup create > FILE`.",
+    },
+    Advice {
+        typed: &["chrome", "perfetto"],
+        needs: "trace export",
+        sentence: "`trace export ID --format chrome` prints a trace for Perfetto and Chrome.",
+    },
+    Advice {
+        typed: &["flamegraph", "pprof", "svg"],
+        needs: "profile export",
+        sentence: "`profile export ID` prints a flame graph, and with `--format` a file for other tools.",
+    },
+    Advice {
+        typed: &["health metrics"],
+        needs: "health history",
+        sentence: "`health history --series NAME --from 2h` shows how a measurement has developed.",
     },
     Advice {
         typed: &["cluster activity --for"],

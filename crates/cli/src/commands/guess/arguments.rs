@@ -17,10 +17,15 @@ const NEEDLESS_FLAGS: [&str; 4] = ["--all-namespaces", "--all-nodes", "--timesta
 const NEEDLESS_IN_DRAIN: [&str; 2] = ["--delete-emptydir-data", "--ignore-daemonsets"];
 
 /// The flags by which gh shortens a list.
-pub(super) const LIMIT_FLAGS: [&str; 2] = ["--limit", "-L"];
+const LIMIT_FLAGS: [&str; 2] = ["--limit", "-L"];
 
 /// Operations with the parameter that a single value without a flag means, although it is optional.
-const MAIN_PARAMETERS: [(&str, &str); 2] = [("log.search", "text"), ("silence.create", "alert")];
+const MAIN_PARAMETERS: [(&str, &str); 4] = [
+    ("log.search", "text"),
+    ("process.start", "name"),
+    ("silence.create", "alert"),
+    ("supervisor.start_child", "name"),
+];
 
 /// Operations with a word after their command that only repeats what they do.
 const NEEDLESS_WORDS: [(&str, &str); 2] = [("fault.create", "cut"), ("fault.create", "partition")];
@@ -32,7 +37,7 @@ pub(super) fn corrected(
     unknown: &str,
 ) -> Option<Vec<String>> {
     let Some((command, name_length)) = commands.named_exactly(words) else {
-        return as_list(commands, words, unknown);
+        return with_usual_verb(commands, words, unknown);
     };
     // gh names the shell of its completions with a flag.
     if command.get_name() == "completions" && ["-s", "--shell"].contains(&unknown) {
@@ -52,24 +57,46 @@ pub(super) fn corrected(
     if unknown == flags::FIELD_SELECTOR {
         flags::with_selected_fields(command, words)
     } else if unknown.starts_with('-') {
-        flags::with_known_flag(command, words, unknown).or_else(without_needless)
+        flags::with_known_flag(command, words, unknown)
+            .or_else(without_needless)
+            .or_else(|| with_children(commands, words))
     } else {
         without_needless().or_else(|| with_flag_for_values(commands, words, name_length))
     }
 }
 
-/// Adds the verb to a group that is followed by a flag of its list, as in `audit --limit 10`.
-fn as_list(commands: Commands<'_>, words: &[String], unknown: &str) -> Option<Vec<String>> {
+/// Returns true if the words ask for a shorter list.
+pub(super) fn has_limit(words: &[String]) -> bool {
+    LIMIT_FLAGS.iter().any(|flag| flags::GivenFlag::find(words, flag).is_some())
+}
+
+/// Replaces `--blueprint` and `--replicas` of a new sandbox by the one flag that takes both.
+fn with_children(commands: Commands<'_>, words: &[String]) -> Option<Vec<String>> {
+    typed_operation(commands.catalogue, words)
+        .filter(|operation| operation.is_built_in() && operation.name == "sandbox.create")?;
+    let count = flags::GivenFlag::find(words, "--replicas")
+        .or_else(|| flags::GivenFlag::find(words, "--count"));
+    let without_count = count.as_ref().map_or_else(|| words.to_vec(), |flag| flag.replaced_by(&[]));
+    let blueprint = flags::GivenFlag::find(&without_count, "--blueprint")?;
+    let count = count.map_or("1", |flag| flag.value);
+    let children = format!("--children=blueprint={},count={count}", blueprint.value);
+    Some(blueprint.replaced_by(&[&children]))
+}
+
+/// Adds the verb to a group that is followed by a flag, as in `audit --limit 10` and `profile --duration 3s`.
+fn with_usual_verb(commands: Commands<'_>, words: &[String], unknown: &str) -> Option<Vec<String>> {
     let (group, flags) = words.split_first()?;
-    let listing = [&[group.clone(), String::from("list")], flags].concat();
-    let (command, _) = commands.named_exactly(&listing)?;
+    let verb = if group == "profile" && unknown == "--duration" { "create" } else { "list" };
+    let with_verb = [&[group.clone(), String::from(verb)], flags].concat();
+    let (command, _) = commands.named_exactly(&with_verb)?;
     let long_name = unknown.strip_prefix("--")?;
     let takes_flag = command.get_arguments().any(|arg| arg.get_long() == Some(long_name));
-    let is_read =
-        typed_operation(commands.catalogue, &listing)?.details().effect() == Effect::Reads;
-    // Most commands of the group take these, so they do not show that the list is meant.
+    let operation = typed_operation(commands.catalogue, &with_verb)?;
+    let is_harmless = operation.details().effect() == Effect::Reads
+        || (operation.is_built_in() && operation.name == "profile.create");
+    // Most commands of the group take these, so they do not show that this verb is meant.
     let is_general = ["--node", "--output", "--timeout"].contains(&unknown);
-    (takes_flag && is_read && !is_general).then_some(listing)
+    (takes_flag && is_harmless && !is_general).then_some(with_verb)
 }
 
 /// Leaves out an argument that asks a built-in operation for nothing more than it does.

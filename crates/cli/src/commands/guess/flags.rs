@@ -126,14 +126,28 @@ pub(super) fn with_selected_fields(command: &Command, words: &[String]) -> Optio
     let given = GivenFlag::find(words, FIELD_SELECTOR)?;
     let as_flag = |condition: &str| {
         let (typed, value) = condition.split_once("==").or_else(|| condition.split_once('='))?;
-        let renamed = FIELDS.iter().find(|(of_kubectl, _)| *of_kubectl == typed);
-        let field = renamed.map_or(typed, |(_, field)| field);
+        let field = meant_field(typed);
         let mut parameters =
             command.get_arguments().filter(|arg| arg.get_help_heading() == Some("Parameters"));
         parameters.any(|arg| arg.get_long() == Some(field)).then(|| format!("--{field}={value}"))
     };
     let flags: Vec<String> = given.value.split(',').map(as_flag).collect::<Option<_>>()?;
     Some(given.replaced_by(&flags.iter().map(String::as_str).collect::<Vec<&str>>()))
+}
+
+/// Replaces the output format `custom-columns=NAME:.name,NODE:.node` by `--columns`. The headings are left out.
+pub(super) fn with_custom_columns(words: &[String]) -> Option<Vec<String>> {
+    let given = GivenFlag::find(words, "-o").or_else(|| GivenFlag::find(words, "--output"))?;
+    let columns = given.value.strip_prefix("custom-columns=")?.split(',');
+    let fields = columns.map(|column| Some(meant_field(column.split_once(":.")?.1)));
+    let fields: Vec<&str> = fields.collect::<Option<_>>()?;
+    Some(given.replaced_by(&["--columns", &fields.join(",")]))
+}
+
+/// Returns the name that a field of kubectl has here.
+fn meant_field(typed: &str) -> &str {
+    let renamed = FIELDS.iter().find(|(of_kubectl, _)| *of_kubectl == typed);
+    renamed.map_or(typed, |(_, field)| field)
 }
 
 /// Returns true if the word after `--json` names fields. Any other word may be a value of the command.

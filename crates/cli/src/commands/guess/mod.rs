@@ -18,6 +18,7 @@ use clap::{
     error::{ContextKind, ContextValue, ErrorKind},
 };
 
+use self::arguments::has_limit;
 pub(crate) use self::{
     advice::{advice, asks_for_dashboard, other_command, parameters_of},
     suggestions::{LETTERS_PER_TYPO, refusal, verbs_of},
@@ -44,6 +45,12 @@ const EQUAL_CHANGES: [(&str, &[&str]); 12] = [
     ("stop", &["abort", "cancel", "terminate"]),
 ];
 
+/// Operations that lack something which people expect of `describe`, each with the words that say where it is.
+const NEIGHBOURS: [(&str, &str); 2] = [
+    ("process.inspect", "`actor state` shows the data of the actor"),
+    ("sandbox.inspect", "`sandbox report` shows the results of a load"),
+];
+
 /// The commands among which a guess chooses.
 #[derive(Clone, Copy)]
 pub(crate) struct Commands<'a> {
@@ -60,6 +67,9 @@ pub(crate) fn corrected(
     words: &[String],
     error: &clap::Error,
 ) -> Option<Vec<String>> {
+    if error.kind() == ErrorKind::InvalidValue {
+        return flags::with_custom_columns(words);
+    }
     let guessable = [
         ErrorKind::InvalidSubcommand,
         ErrorKind::UnknownArgument,
@@ -85,7 +95,7 @@ pub(crate) fn corrected(
     if is_unknown_command {
         guessed = guessed
             .or_else(|| commands.by_synonyms(&typed))
-            .or_else(|| phrases::for_actor(commands, &typed));
+            .or_else(|| phrases::for_lone_verb(commands, &typed));
     }
     if let Some(guessed) = guessed {
         return commands.can_run(&guessed).then_some(guessed);
@@ -104,9 +114,6 @@ pub(crate) fn note(
     understood: &[String],
 ) -> Option<String> {
     let command = &operation.command;
-    let has_limit = |words: &[String]| {
-        arguments::LIMIT_FLAGS.iter().any(|flag| flags::GivenFlag::find(words, flag).is_some())
-    };
     let is_dropped_id = |word: &String| arguments::is_alert_id(word) && !understood.contains(word);
     let meaning = if flags::has_dropped_fields(typed, understood) {
         format!(
@@ -121,6 +128,8 @@ pub(crate) fn note(
         format!("`{command} --actor NAME`; for a node, use `--node NAME`")
     } else if typed.starts_with(&command.words()) {
         return None;
+    } else if let Some((_, more)) = NEIGHBOURS.iter().find(|(name, _)| *name == operation.name) {
+        format!("`{command}`; {more}")
     } else {
         format!("`{command}`")
     };

@@ -1,8 +1,10 @@
 //! The habits of other command lines that synonyms do not explain.
 
+use std::ops::RangeInclusive;
+
 use arsenal_core::vocabulary::{SYNONYMS, meanings};
 
-use super::{Commands, Typed, flags::GivenFlag, meant_below};
+use super::{Commands, Typed, arguments::has_limit, flags::GivenFlag, meant_below};
 use crate::catalogue::Operation;
 
 /// Stands in a command for the value that follows the typed phrase. Without such a value, it is left out with its flag.
@@ -16,6 +18,12 @@ const CHILDREN: &str = "actor list --supervisor VALUE";
 
 /// The command for the tree below an actor, or for all trees.
 const TREES: &str = "supervisor trees --root VALUE";
+
+/// The command for the first ten actors. It takes no other limit.
+const TOP: &str = "health top";
+
+/// The command that moves the children off a node.
+const DRAIN: &str = "supervisor drain";
 
 /// Typed phrases with their commands. The first phrase that fits wins.
 ///
@@ -33,11 +41,13 @@ const PHRASES: &[(&str, &str)] = &[
     ("actor move", "child move"),
     ("actor restarts", "actor failures --name VALUE"),
     ("actor stats", "actor show"),
-    ("actor top", "health top"),
+    ("actor top", TOP),
     ("actor tree", TREES),
     ("alert silence", "silence create --alert"),
     ("alert mute", "silence create --alert"),
     ("all get", "actor list"),
+    ("approval get", "remedy proposals"),
+    ("approval list", "remedy proposals"),
     ("audit log", "audit list"),
     ("audit logs", "audit list"),
     ("auth login", "login"),
@@ -66,10 +76,12 @@ const PHRASES: &[(&str, &str)] = &[
     ("log list", "log search"),
     ("link cut", "fault inject"),
     ("fault clear", "fault end"),
+    ("fault create", "fault inject"),
     ("fault cut", "fault inject"),
     ("fault delete", "fault end"),
     ("fault partition", "fault inject"),
-    ("node drain", "supervisor drain"),
+    ("message top", "actor messages"),
+    ("node drain", DRAIN),
     ("node logs", "log search --node VALUE"),
     ("node metrics", "health metrics --node VALUE"),
     ("node profile", "profile create --nodes VALUE"),
@@ -95,7 +107,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("api-resources", "operation list"),
     ("cluster-info", "status"),
     ("completion", "completions"),
-    ("drain", "supervisor drain"),
+    ("drain", DRAIN),
     ("events", EVENTS),
     ("explain", "operation show"),
     ("health", "status"),
@@ -108,12 +120,28 @@ const PHRASES: &[(&str, &str)] = &[
     ("whoami", "caller show"),
 ];
 
-/// The verbs after which a name without a noun is that of an actor, as in `inspect stock`. None of them loses anything.
-const OF_ACTORS: [(&str, &str); 4] = [
-    ("describe", "actor show"),
-    ("inspect", "actor show"),
-    ("state", "actor state"),
-    ("trace", "actor trace"),
+/// The verbs that need no noun, as in `inspect stock`. Each has its command, and the number of names that follow it.
+///
+/// `restart`, `stop` and `delete` are missing, because the same name may be that of an actor, a child and a sandbox, and the
+/// wrong choice would lose something.
+const LONE_VERBS: &[(&str, &str, RangeInclusive<usize>)] = &[
+    ("ack", "alert acknowledge", 1..=1),
+    ("acknowledge", "alert acknowledge", 1..=1),
+    ("approve", "remedy approve", 1..=1),
+    ("describe", "actor show", 1..=1),
+    ("heal", "fault end", 0..=0),
+    ("history", "actor history", 1..=1),
+    ("inspect", "actor show", 1..=1),
+    ("move", "child move", 1..=2),
+    ("partition", "fault inject", 2..=2),
+    ("pause", "actor pause", 1..=1),
+    ("rebalance", "supervisor rebalance", 0..=0),
+    ("restore", "backup restore", 0..=1),
+    ("resume", "actor resume", 1..=1),
+    ("send", "actor send", 1..=2),
+    ("state", "actor state", 1..=1),
+    ("trace", "actor trace", 1..=1),
+    ("undrain", "supervisor undrain", 1..=1),
 ];
 
 /// Words that follow such a verb without being a name, beside the words of commands and their synonyms.
@@ -161,19 +189,28 @@ fn names_own_group(commands: Commands<'_>, typed: &Typed, word_count: usize) -> 
     (0..word_count).filter_map(|index| typed.name(index)).any(is_own_group)
 }
 
-/// Returns the command line for a verb that is followed by nothing but the name of an actor.
-pub(super) fn for_actor(commands: Commands<'_>, typed: &Typed) -> Option<Vec<String>> {
-    if typed.names.len() != 2 {
-        return None;
-    }
-    let verb = typed.name(0)?;
-    let name = typed.name(1)?;
-    let (_, command) = OF_ACTORS.iter().find(|(of_actor, _)| *of_actor == verb)?;
+/// Returns the command line for a verb that is followed by no noun, but only by names.
+pub(super) fn for_lone_verb(commands: Commands<'_>, typed: &Typed) -> Option<Vec<String>> {
+    let command = command_of_lone_verb(typed)?;
     let is_synonym = |word: &String| SYNONYMS.iter().any(|set| set.contains(&word.as_str()));
-    let is_command_word =
-        meant_below(commands.whole, &name).is_some() || meanings(&name).iter().any(is_synonym);
-    let is_name = !is_command_word && !NO_NAMES.contains(&name.as_str());
-    (is_name && is_arsenals(commands, command)).then(|| typed.with_command(command, 1))
+    let is_name = |word: String| {
+        let is_command_word =
+            meant_below(commands.whole, &word).is_some() || meanings(&word).iter().any(is_synonym);
+        !is_command_word && !NO_NAMES.contains(&word.as_str())
+    };
+    let is_meant = typed.name(1).is_none_or(is_name) && is_arsenals(commands, command);
+    is_meant.then(|| typed.with_command(command, 1))
+}
+
+fn command_of_lone_verb(typed: &Typed) -> Option<&'static str> {
+    let verb = typed.name(0)?;
+    let name_count = typed.names.len() - 1;
+    // As `kubectl run NAME --image`. Without the flag, an experiment or a node may be meant.
+    if verb == "run" && GivenFlag::find(&typed.flags, "--blueprint").is_some() {
+        return Some("actor start");
+    }
+    let (_, command, counts) = LONE_VERBS.iter().find(|(lone, ..)| *lone == verb)?;
+    counts.contains(&name_count).then_some(command)
 }
 
 /// Returns true if the typed words begin with a phrase.
@@ -206,6 +243,18 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
     if command == EVENTS {
         let words = typed.with_command(command, phrase_length);
         return for_events_of_one(&words).unwrap_or_else(|| for_events(words));
+    }
+    if command == TOP && has_limit(&typed.flags) {
+        let is_sorted = GivenFlag::find(&typed.flags, "--sort-by").is_some();
+        let list = if is_sorted { "actor list" } else { "actor list --sort mailbox_depth" };
+        return typed.with_command(list, phrase_length);
+    }
+    // The dry run of kubectl shows what would move. Here a dry run only checks the request.
+    let is_dry_run = |word: &String| word.split('=').next() == Some("--dry-run");
+    if command == DRAIN && typed.names.len() > phrase_length && typed.flags.iter().any(is_dry_run) {
+        let mut words = typed.with_command("supervisor what-if --without", phrase_length);
+        words.retain(|word| !is_dry_run(word));
+        return words;
     }
     let mut words = typed.with_command(command, phrase_length);
     if command.ends_with(VALUE) {
@@ -278,5 +327,6 @@ fn for_events(mut words: Vec<String>) -> Vec<String> {
 
 #[cfg(test)]
 pub(super) fn commands_of_phrases() -> impl Iterator<Item = &'static str> {
-    PHRASES.iter().chain(&OF_ACTORS).map(|(_, command)| *command)
+    let of_lone_verbs = LONE_VERBS.iter().map(|(_, command, _)| *command);
+    PHRASES.iter().map(|(_, command)| *command).chain(of_lone_verbs)
 }

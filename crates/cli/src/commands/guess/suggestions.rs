@@ -31,6 +31,7 @@ const CLOSEST: &[(&str, &[&str])] = &[
     ("init", &["new app", "new observer"]),
     ("join", &["serve"]),
     ("kill", &["actor stop", "node leave", "child delete", "simulation fail-node"]),
+    ("log-level", &["log raise"]),
     ("partition", &["fault inject", "simulation inject-partition", "cluster partitions"]),
     ("rollout", &["child restart", "child show", "actor restart"]),
     ("run", &["experiment run", "actor start", "operation list-runs", "serve"]),
@@ -82,9 +83,14 @@ pub(crate) fn verbs_of(program: &str, group: &Command) -> String {
 /// Returns the commands that fit the typed names best.
 fn suggested<'a>(candidates: &'a [Candidate], names: &[String]) -> Vec<&'a Candidate> {
     let closest = closest_commands(names);
+    // A word that some command has is no typo of another word.
+    let is_known =
+        |name: &&String| candidates.iter().any(|other| weight(name, other, false) >= MEANS_WORD);
+    let known: Vec<&String> = names.iter().filter(is_known).collect();
     let mut ranked: Vec<(u32, &Candidate)> = Vec::new();
     for candidate in candidates {
-        let by_words: u32 = names.iter().map(|name| weight(name, candidate)).sum();
+        let weights = names.iter().map(|name| weight(name, candidate, !known.contains(&name)));
+        let by_words: u32 = weights.sum();
         let is_closest = closest.contains(&candidate.words.as_str());
         ranked.push((by_words + if is_closest { 2 * MEANS_WORD } else { 0 }, candidate));
     }
@@ -112,11 +118,14 @@ fn closest_commands(names: &[String]) -> Vec<&'static str> {
     if is_meant("create") && is_meant("node") {
         commands.push("serve");
     }
+    if is_meant("create") && is_meant("registry") {
+        commands.push("registry register");
+    }
     commands
 }
 
 /// Returns how well one typed word fits a command.
-fn weight(name: &str, candidate: &Candidate) -> u32 {
+fn weight(name: &str, candidate: &Candidate, may_be_typo: bool) -> u32 {
     let words: Vec<&str> =
         candidate.words.split(' ').chain(candidate.words.split([' ', '-'])).collect();
     let meanings = meanings(name);
@@ -131,7 +140,9 @@ fn weight(name: &str, candidate: &Candidate) -> u32 {
         return RESEMBLES_WORD;
     }
     let typos_max = name.len().div_ceil(LETTERS_PER_TYPO);
-    if words.iter().any(|word| text_distance(name, word).is_some_and(|typos| typos <= typos_max)) {
+    let is_similar =
+        |word: &&str| text_distance(name, word).is_some_and(|typos| typos <= typos_max);
+    if may_be_typo && words.iter().any(is_similar) {
         return RESEMBLES_WORD;
     }
     let sentence = candidate.sentence.to_lowercase();

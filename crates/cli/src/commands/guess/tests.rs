@@ -100,6 +100,55 @@ fn the_habits_of_kubectl_and_gh_lead_to_the_command() {
 }
 
 #[test]
+fn a_verb_without_a_noun_leads_to_its_usual_command() {
+    let catalogue = Catalogue::built_in();
+    for (typed, meant) in [
+        (r#"send stock {"add":5}"#, r#"actor send stock --message={"add":5}"#),
+        ("send actor stock get", "actor send stock --message=get"),
+        ("move visits --to c", "child move visits --node c"),
+        ("pause stock --for 5s", "actor pause stock --duration 5s"),
+        ("pause remedies", "remedy pause"),
+        ("rebalance", "supervisor rebalance"),
+        ("restore -f Cargo.toml --dry-run", "backup restore -f Cargo.toml --dry-run"),
+        ("partition a b", "fault inject --between=a --between=b"),
+        ("heal", "fault end"),
+        ("run scratch --blueprint counter", "actor start --name=scratch --blueprint counter"),
+    ] {
+        assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
+    }
+    for unclear in ["run scratch", "heal stock", "pause all", "move node b", "partition b"] {
+        understood_with(&catalogue, unclear).unwrap_err();
+    }
+    understood_with(&Catalogue::default(), "send stock get").unwrap_err();
+}
+
+#[test]
+fn the_arguments_of_kubectl_become_parameters() {
+    let catalogue = Catalogue::built_in();
+    for (typed, meant) in [
+        ("create child x --blueprint counter", "child start --name=x --blueprint counter"),
+        (
+            "create sandbox try --replicas=3 --blueprint counter",
+            "sandbox create --name=try --children=blueprint=counter,count=3",
+        ),
+        ("create fault partition a b", "fault inject --between=a --between=b"),
+        (
+            "get children -o custom-columns=NAME:.metadata.name,NODE:.node",
+            "child list --columns name,node",
+        ),
+        ("top actors --limit 3", "actor list --sort mailbox_depth --limit 3"),
+        ("top actors --sort-by cpu -L 3", "actor list --sort busy --limit 3"),
+        ("drain c --dry-run=client", "supervisor what-if --without c"),
+        ("supervisor drain c --dry-run", "supervisor drain c --dry-run"),
+        ("profile --duration 3s", "profile create --duration 3s"),
+        ("top messages", "actor messages"),
+        ("get approvals", "remedy proposals"),
+    ] {
+        assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
+    }
+}
+
+#[test]
 fn filters_and_subjects_are_translated_or_left_out() {
     let catalogue = Catalogue::built_in();
     for (typed, meant) in [
@@ -151,6 +200,9 @@ fn an_unclear_guess_runs_nothing_and_names_the_commands() {
         ("actr lst", "actor list"),
         ("health metrcs", "health metrics"),
         ("apply -f x.yaml", "sandbox create"),
+        ("send clicks a b", "actor send"),
+        ("set log-level visits debug", "log raise"),
+        ("create name shop", "registry register"),
         ("describe alert x", "alert list"),
         ("wait --for=condition=Ready node/a", "node show"),
     ] {
@@ -202,6 +254,7 @@ fn the_note_says_what_a_guess_has_left_out() {
     assert_eq!(note_for("actor show --json stock"), "");
     assert!(note_for("trace list -L 10").ends_with("has no limit and lists all"));
     assert_eq!(note_for("actor list -L 10"), "");
+    assert!(note_for("describe actor stock").contains("`actor state`"));
     assert!(note_for("finding view link_cut:b-c").ends_with("among all others"));
 }
 
