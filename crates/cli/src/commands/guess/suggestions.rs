@@ -83,6 +83,7 @@ pub(crate) fn verbs_of(program: &str, group: &Command) -> String {
 /// Returns the commands that fit the typed names best.
 fn suggested<'a>(candidates: &'a [Candidate], names: &[String]) -> Vec<&'a Candidate> {
     let closest = closest_commands(names);
+    let is_closest = |candidate: &Candidate| closest.contains(&candidate.words.as_str());
     // A word that some command has is no typo of another word.
     let is_known =
         |name: &&String| candidates.iter().any(|other| weight(name, other, false) >= MEANS_WORD);
@@ -91,12 +92,12 @@ fn suggested<'a>(candidates: &'a [Candidate], names: &[String]) -> Vec<&'a Candi
     for candidate in candidates {
         let weights = names.iter().map(|name| weight(name, candidate, !known.contains(&name)));
         let by_words: u32 = weights.sum();
-        let is_closest = closest.contains(&candidate.words.as_str());
-        ranked.push((by_words + if is_closest { 2 * MEANS_WORD } else { 0 }, candidate));
+        ranked.push((by_words + if is_closest(candidate) { 2 * MEANS_WORD } else { 0 }, candidate));
     }
     ranked.shared_sort_by_key(|(rank, _)| Reverse(*rank));
     let best_rank = ranked.first().map_or(0, |(rank, _)| *rank);
-    ranked.retain(|(rank, _)| *rank > 0 && rank + IN_SENTENCE >= best_rank);
+    let is_near_best = |rank: u32| rank > 0 && rank + IN_SENTENCE >= best_rank;
+    ranked.retain(|(rank, candidate)| is_near_best(*rank) || is_closest(candidate));
     ranked.into_iter().take(SUGGESTED_MAX).map(|(_, candidate)| candidate).collect()
 }
 

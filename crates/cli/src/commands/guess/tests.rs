@@ -203,6 +203,8 @@ fn an_unclear_guess_runs_nothing_and_names_the_commands() {
         ("send clicks a b", "actor send"),
         ("set log-level visits debug", "log raise"),
         ("create name shop", "registry register"),
+        ("chaos partition b c", "fault inject"),
+        ("run scratch", "actor start"),
         ("describe alert x", "alert list"),
         ("wait --for=condition=Ready node/a", "node show"),
     ] {
