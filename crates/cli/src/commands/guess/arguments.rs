@@ -14,7 +14,7 @@ use crate::{
 const NEEDLESS_FLAGS: [&str; 4] = ["--all-namespaces", "--all-nodes", "--timestamps", "-A"];
 
 /// Switches of `kubectl drain` that a drain here has no use for.
-const NEEDLESS_IN_DRAIN: [&str; 2] = ["--delete-emptydir-data", "--ignore-daemonsets"];
+pub(super) const NEEDLESS_IN_DRAIN: [&str; 2] = ["--delete-emptydir-data", "--ignore-daemonsets"];
 
 /// The flags by which gh shortens a list.
 const LIMIT_FLAGS: [&str; 2] = ["--limit", "-L"];
@@ -37,7 +37,8 @@ pub(super) fn corrected(
     unknown: &str,
 ) -> Option<Vec<String>> {
     let Some((command, name_length)) = commands.named_exactly(words) else {
-        return with_usual_verb(commands, words, unknown);
+        let completed_by = |verb: &str| with_verb(commands, words, verb, unknown);
+        return completed_by("list").or_else(|| completed_by("create"));
     };
     // gh names the shell of its completions with a flag.
     if command.get_name() == "completions" && ["-s", "--shell"].contains(&unknown) {
@@ -84,19 +85,23 @@ fn with_children(commands: Commands<'_>, words: &[String]) -> Option<Vec<String>
 }
 
 /// Adds the verb to a group that is followed by a flag, as in `audit --limit 10` and `profile --duration 3s`.
-fn with_usual_verb(commands: Commands<'_>, words: &[String], unknown: &str) -> Option<Vec<String>> {
+fn with_verb(
+    commands: Commands<'_>,
+    words: &[String],
+    verb: &str,
+    unknown: &str,
+) -> Option<Vec<String>> {
     let (group, flags) = words.split_first()?;
-    let verb = if group == "profile" && unknown == "--duration" { "create" } else { "list" };
-    let with_verb = [&[group.clone(), String::from(verb)], flags].concat();
-    let (command, _) = commands.named_exactly(&with_verb)?;
+    let completed = [&[group.clone(), String::from(verb)], flags].concat();
+    let (command, _) = commands.named_exactly(&completed)?;
     let long_name = unknown.strip_prefix("--")?;
     let takes_flag = command.get_arguments().any(|arg| arg.get_long() == Some(long_name));
-    let operation = typed_operation(commands.catalogue, &with_verb)?;
+    let operation = typed_operation(commands.catalogue, &completed)?;
     let is_harmless = operation.details().effect() == Effect::Reads
         || (operation.is_built_in() && operation.name == "profile.create");
     // Most commands of the group take these, so they do not show that this verb is meant.
     let is_general = ["--node", "--output", "--timeout"].contains(&unknown);
-    (takes_flag && is_harmless && !is_general).then_some(with_verb)
+    (takes_flag && is_harmless && !is_general).then_some(completed)
 }
 
 /// Leaves out an argument that asks a built-in operation for nothing more than it does.

@@ -4,7 +4,12 @@ use std::ops::RangeInclusive;
 
 use arsenal_core::vocabulary::{SYNONYMS, meanings};
 
-use super::{Commands, Typed, arguments::has_limit, flags::GivenFlag, meant_below};
+use super::{
+    Commands, Typed,
+    arguments::{NEEDLESS_IN_DRAIN, has_limit},
+    flags::GivenFlag,
+    meant_below,
+};
 use crate::catalogue::Operation;
 
 /// Stands in a command for the value that follows the typed phrase. Without such a value, it is left out with its flag.
@@ -132,7 +137,7 @@ const LONE_VERBS: &[(&str, &str, RangeInclusive<usize>)] = &[
     ("heal", "fault end", 0..=0),
     ("history", "actor history", 1..=1),
     ("inspect", "actor show", 1..=1),
-    ("move", "child move", 1..=2),
+    ("move", "child move", 1..=1),
     ("partition", "fault inject", 2..=2),
     ("pause", "actor pause", 1..=1),
     ("rebalance", "supervisor rebalance", 0..=0),
@@ -146,6 +151,9 @@ const LONE_VERBS: &[(&str, &str, RangeInclusive<usize>)] = &[
 
 /// Words that follow such a verb without being a name, beside the words of commands and their synonyms.
 const NO_NAMES: [&str; 4] = ["all", "clear", "off", "on"];
+
+/// The flags by which `kubectl drain` shows what would move. Here a dry run only checks the request.
+const DRY_RUN_FLAGS: [&str; 3] = ["--dry-run", "--dry-run=client", "--dry-run=server"];
 
 /// The flags that turn a search in the log into a stream.
 const FOLLOW_FLAGS: [&str; 2] = ["-f", "--follow"];
@@ -198,16 +206,27 @@ pub(super) fn for_lone_verb(commands: Commands<'_>, typed: &Typed) -> Option<Vec
             meant_below(commands.whole, &word).is_some() || meanings(&word).iter().any(is_synonym);
         !is_command_word && !NO_NAMES.contains(&word.as_str())
     };
-    let is_meant = typed.name(1).is_none_or(is_name) && is_arsenals(commands, command);
+    // The user may mean a command of the program, and has only left out its group.
+    let verb = typed.name(0)?;
+    let has_verb = |operation: &Operation| operation.command.verb.as_ref() == Some(&verb);
+    let mut own_operations = commands.catalogue.operations().filter(|one| !one.is_built_in());
+    let is_meant = typed.name(1).is_none_or(is_name)
+        && is_arsenals(commands, command)
+        && !own_operations.any(has_verb);
     is_meant.then(|| typed.with_command(command, 1))
 }
 
 fn command_of_lone_verb(typed: &Typed) -> Option<&'static str> {
     let verb = typed.name(0)?;
     let name_count = typed.names.len() - 1;
+    let has_flag = |flag: &str| GivenFlag::find(&typed.flags, flag).is_some();
     // As `kubectl run NAME --image`. Without the flag, an experiment or a node may be meant.
-    if verb == "run" && GivenFlag::find(&typed.flags, "--blueprint").is_some() {
+    if verb == "run" && has_flag("--blueprint") {
         return Some("actor start");
+    }
+    // Without a node, a move would undo an earlier one.
+    if verb == "move" && !has_flag("--to") && !has_flag("--node") {
+        return None;
     }
     let (_, command, counts) = LONE_VERBS.iter().find(|(lone, ..)| *lone == verb)?;
     counts.contains(&name_count).then_some(command)
@@ -245,16 +264,11 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
         return for_events_of_one(&words).unwrap_or_else(|| for_events(words));
     }
     if command == TOP && has_limit(&typed.flags) {
-        let is_sorted = GivenFlag::find(&typed.flags, "--sort-by").is_some();
-        let list = if is_sorted { "actor list" } else { "actor list --sort mailbox_depth" };
-        return typed.with_command(list, phrase_length);
+        return as_sorted_list(typed.with_command("actor list", phrase_length));
     }
-    // The dry run of kubectl shows what would move. Here a dry run only checks the request.
-    let is_dry_run = |word: &String| word.split('=').next() == Some("--dry-run");
-    if command == DRAIN && typed.names.len() > phrase_length && typed.flags.iter().any(is_dry_run) {
-        let mut words = typed.with_command("supervisor what-if --without", phrase_length);
-        words.retain(|word| !is_dry_run(word));
-        return words;
+    let is_dry_run = typed.flags.iter().any(|word| DRY_RUN_FLAGS.contains(&word.as_str()));
+    if command == DRAIN && is_dry_run {
+        return as_what_if(typed.with_command("supervisor what-if --without", phrase_length));
     }
     let mut words = typed.with_command(command, phrase_length);
     if command.ends_with(VALUE) {
@@ -281,6 +295,26 @@ fn filled(command: &str, typed: &Typed, phrase_length: usize) -> Vec<String> {
             words.splice(2..3, filter);
         }
     }
+    words
+}
+
+/// Completes a list of actors so that it has the order of `health top`.
+fn as_sorted_list(mut words: Vec<String>) -> Vec<String> {
+    if let Some(order) = GivenFlag::find(&words, "--by") {
+        return order.replaced_by(&["--sort", order.value]);
+    }
+    if ["--sort", "--sort-by"].iter().all(|flag| GivenFlag::find(&words, flag).is_none()) {
+        words.push(String::from("--sort=mailbox_depth"));
+    }
+    words
+}
+
+/// Removes the switches of a drain from the question what it would move.
+fn as_what_if(mut words: Vec<String>) -> Vec<String> {
+    let is_of_drain = |word: &str| {
+        word == "--force" || DRY_RUN_FLAGS.contains(&word) || NEEDLESS_IN_DRAIN.contains(&word)
+    };
+    words.retain(|word| !is_of_drain(word));
     words
 }
 

@@ -116,10 +116,13 @@ fn a_verb_without_a_noun_leads_to_its_usual_command() {
     ] {
         assert_eq!(understood_with(&catalogue, typed).as_deref(), Ok(meant), "{typed}");
     }
-    for unclear in ["run scratch", "heal stock", "pause all", "move node b", "partition b"] {
+    for unclear in ["run scratch", "heal stock", "pause all", "move visits", "partition b"] {
         understood_with(&catalogue, unclear).unwrap_err();
     }
     understood_with(&Catalogue::default(), "send stock get").unwrap_err();
+    let own = Operation::served("order.approve".into(), String::new(), Details::default());
+    assert_eq!(understood_with(&catalogue, "approve 5").unwrap(), "remedy approve 5");
+    understood_with(&catalogue.overlaid(vec![own]), "approve 5").unwrap_err();
 }
 
 #[test]
@@ -136,7 +139,10 @@ fn the_arguments_of_kubectl_become_parameters() {
             "get children -o custom-columns=NAME:.metadata.name,NODE:.node",
             "child list --columns name,node",
         ),
-        ("top actors --limit 3", "actor list --sort mailbox_depth --limit 3"),
+        ("top actors --limit 3", "actor list --limit 3 --sort=mailbox_depth"),
+        ("top actors --limit 3 --by busy", "actor list --limit 3 --sort busy"),
+        ("top actors --limit 3 --sort busy", "actor list --limit 3 --sort busy"),
+        ("drain --dry-run c --force --ignore-daemonsets", "supervisor what-if --without c"),
         ("top actors --sort-by cpu -L 3", "actor list --sort busy --limit 3"),
         ("drain c --dry-run=client", "supervisor what-if --without c"),
         ("supervisor drain c --dry-run", "supervisor drain c --dry-run"),
@@ -296,6 +302,7 @@ fn a_guess_never_changes_the_meaning_of_a_command_or_a_value() {
     understood("actor stop stock other").unwrap_err();
     for unclear in [
         "node drain c --force",
+        "drain c --dry-run=none",
         "child list failed",
         "trace off",
         "get events --sort-by=.reason",
