@@ -8,11 +8,11 @@ use std::{
 };
 
 use arsenal_test_support::{LAST_RELEASE, RELEASES, released_program, released_state};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::harness::{
     Client, Cluster, PROGRAM, Process, SANDBOXES, create_counters, post_counters, until,
-    until_counters,
+    until_counters, until_counters_excusing,
 };
 
 /// Returns the directories of the released states.
@@ -51,8 +51,8 @@ fn nodes_of_two_releases_form_one_cluster() {
         if state.ends_with("816309b") {
             assert_sandboxes_are_refused(&cluster);
         } else {
-            assert_sandboxes_work(&cluster, "a", "c");
-            assert_sandboxes_work(&cluster, "c", "a");
+            assert_sandboxes_work(&cluster, &state, "a", "c");
+            assert_sandboxes_work(&cluster, &state, "c", "a");
         }
 
         // A node leaves while the released one runs. Then the released node is replaced by a
@@ -69,8 +69,11 @@ fn nodes_of_two_releases_form_one_cluster() {
 }
 
 /// Checks that a sandbox that one node creates starts whole or not at all, and that the other node can change it.
-fn assert_sandboxes_work(cluster: &Cluster, creator: &str, other: &str) {
+fn assert_sandboxes_work(cluster: &Cluster, state: &Path, creator: &str, other: &str) {
     let (on_creator, on_other) = (cluster.node(creator), cluster.node(other));
+    // That release may list a counter that is just ending without its type. Later ones must not.
+    let has_lost_its_type =
+        |row: &Value| state.ends_with("af27b3e") && row["node"] == "c" && row["type"].is_null();
     // Only the creator has this blueprint.
     let unknown = if creator == "a" { "panicking" } else { "fragile" };
     let children =
@@ -78,11 +81,11 @@ fn assert_sandboxes_work(cluster: &Cluster, creator: &str, other: &str) {
     on_creator
         .post(SANDBOXES, &json!({ "name": "x", "children": children }))
         .problem(409, "conflict");
-    until_counters(on_creator, &[]);
+    until_counters_excusing(on_creator, &[], has_lost_its_type);
 
     let id = create_counters(on_creator, 6, &["a", "b", "c"]);
     for node in [on_creator, on_other] {
-        until_counters(node, &[("a", 2), ("b", 2), ("c", 2)]);
+        until_counters_excusing(node, &[("a", 2), ("b", 2), ("c", 2)], has_lost_its_type);
     }
     let (path, first) = (format!("{SANDBOXES}/{id}"), format!("/api/v1/processes/{id}.counter.0"));
     on_other.post(&format!("{first}/message"), &json!({ "message": { "add": 5 } })).ok(200);
@@ -95,7 +98,7 @@ fn assert_sandboxes_work(cluster: &Cluster, creator: &str, other: &str) {
         });
     }
     assert_eq!(on_other.delete(&path).ok(200)["stopped"], 6);
-    until_counters(on_creator, &[]);
+    until_counters_excusing(on_creator, &[], has_lost_its_type);
 }
 
 /// Checks that a node two releases back takes part in no sandbox, and is told what to do.

@@ -26,7 +26,7 @@ pub(crate) use process::{PROGRAM, Process, is_running, send};
 pub(crate) use receiver::Receiver;
 pub(crate) use sandbox::{
     SANDBOXES, assert_deletion_is_unfinished, counters, counters_by_node, create_counters,
-    post_counters, until_counters,
+    post_counters, until_counters, until_counters_excusing,
 };
 pub(crate) use tab::Tab;
 pub(crate) use wait::{measured, stays, until};

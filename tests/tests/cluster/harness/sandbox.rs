@@ -34,10 +34,18 @@ pub(crate) fn create_counters(on: &Client, count: u32, nodes: &[&str]) -> String
 /// Number of counters on each node, as the answering nodes report it. Counters that are just ending
 /// are included.
 pub(crate) fn counters_by_node(seen_by: &Client) -> BTreeMap<String, usize> {
+    count_counters(seen_by, |_| false)
+}
+
+/// Counts the rows of the list of counters. Each must have that type, unless it is excused.
+fn count_counters(
+    seen_by: &Client,
+    is_excused: impl Fn(&Value) -> bool,
+) -> BTreeMap<String, usize> {
     let answer = seen_by.get("/api/v1/cluster/processes?type=Counter&limit=1000").ok(200);
     let mut counts = BTreeMap::new();
     for row in answer["data"]["items"].as_array().unwrap() {
-        assert_eq!(row["type"], "Counter", "{row}");
+        assert!(row["type"] == "Counter" || is_excused(row), "this is no counter: {row}");
         *counts.entry(row["node"].as_str().unwrap().to_owned()).or_default() += 1;
     }
     counts
@@ -46,10 +54,20 @@ pub(crate) fn counters_by_node(seen_by: &Client) -> BTreeMap<String, usize> {
 /// Waits until exactly these counters are running.
 #[track_caller]
 pub(crate) fn until_counters(seen_by: &Client, expected: &[(&str, usize)]) {
+    until_counters_excusing(seen_by, expected, |_| false);
+}
+
+/// Like [`until_counters`], but an excused row counts as a counter whatever its type.
+#[track_caller]
+pub(crate) fn until_counters_excusing(
+    seen_by: &Client,
+    expected: &[(&str, usize)],
+    is_excused: impl Fn(&Value) -> bool,
+) {
     let expected: BTreeMap<String, usize> =
         expected.iter().map(|(node, count)| ((*node).to_owned(), *count)).collect();
     until(&format!("the counters are {expected:?}"), || {
-        let found = counters_by_node(seen_by);
+        let found = count_counters(seen_by, &is_excused);
         if found == expected { Ok(()) } else { Err(format!("{found:?}")) }
     });
 }
